@@ -70,7 +70,7 @@ final class BenchmarkEngine {
     return engine.apply(1, logMillis, 0, request);
   }
 
-  /** The time of a copy of the state, for which the log stands still; the shortest of several. */
+  /** Returns the fastest of several state copies, during which the log stalls. */
   long shortestImageNanos() {
     long shortest = Long.MAX_VALUE;
     for (int time = 0; time < IMAGES; time++) {
@@ -81,16 +81,16 @@ final class BenchmarkEngine {
     return shortest;
   }
 
-  /** What is in use of the heap, once nothing is left to collect. */
+  /** Returns the used heap after a garbage collection. */
   static long usedBytes() {
     System.gc();
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
   /**
-   * Applies a command that must be carried out.
+   * Applies a command.
    *
-   * @throws IllegalStateException when it is refused
+   * @throws IllegalStateException if it is rejected
    */
   Outcome applyOrFail(Command command) {
     Outcome outcome = apply(Request.unkeyed(command)).outcome();

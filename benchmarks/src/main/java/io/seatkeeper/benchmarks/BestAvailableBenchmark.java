@@ -38,8 +38,8 @@ public class BestAvailableBenchmark {
   private static final int AT_ONCE = 100;
 
   /**
-   * Which half is sold: seats anywhere, the nearer half, or every second seat, so that no two
-   * neighbours are left and the fallbacks decide.
+   * The sold half: random seats, the nearer half, or every second seat, so that no two neighbours
+   * are left and the fallbacks decide.
    */
   @Param({"anywhere", "nearest", "everySecond"})
   String sold = "anywhere";
@@ -49,7 +49,6 @@ public class BestAvailableBenchmark {
   @SuppressWarnings("NullAway.Init") // JMH calls the set-up first
   private BenchmarkEngine engine;
 
-  /** Builds the house and sells half of it. */
   @Setup
   public void sellHalf() {
     engine = new BenchmarkEngine(1, SEATS);

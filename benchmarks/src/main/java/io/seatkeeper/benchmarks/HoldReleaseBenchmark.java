@@ -64,7 +64,6 @@ public class HoldReleaseBenchmark {
   private int perEvent;
   private long applied;
 
-  /** Builds the house. */
   @Setup
   public void build() {
     perEvent = objects / events;

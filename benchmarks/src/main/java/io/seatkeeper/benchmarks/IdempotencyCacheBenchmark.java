@@ -34,7 +34,6 @@ public final class IdempotencyCacheBenchmark {
     this.shortestNanos = shortestNanos;
   }
 
-  /** Prints the figures. */
   public static void main(String[] arguments) {
     int outcomes = arguments.length == 0 ? 8_000_000 : Integer.parseInt(arguments[0]);
     int[] shortestNanos = new int[outcomes + outcomes / 4];

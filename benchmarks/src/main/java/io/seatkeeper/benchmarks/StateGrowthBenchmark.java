@@ -20,13 +20,13 @@ import java.util.SplittableRandom;
 public final class StateGrowthBenchmark {
   private static final int HOUSE = 20_000;
 
-  /** Two seats at the end of each house stay free. */
+  /** Two seats at the end of each venue stay free. */
   private static final int PAIRS = HOUSE / 2 - 1;
 
   private static final int MEASURED = 20_000;
   private static final long DEADLINE = 86_400_000;
 
-  /** Somebody orders each millisecond: so many hold seats at a time. */
+  /** With one order per millisecond, also the number of concurrent holds. */
   private static final long BUYING_MILLIS = 5_000;
 
   private final SplittableRandom random = new SplittableRandom(42);
@@ -39,7 +39,6 @@ public final class StateGrowthBenchmark {
     benchmarkEngine.applyOrFail(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
   }
 
-  /** Prints the figures. */
   public static void main(String[] arguments) {
     new StateGrowthBenchmark(1).holdsAndReleases();
     System.out.println("                   heap each   hold and release   image");
@@ -94,7 +93,7 @@ public final class StateGrowthBenchmark {
     benchmarkEngine.advanceMillis(1);
   }
 
-  /** The median of both together, of two seats at the end of any house. */
+  /** Returns the median time to hold and release the last two seats of a random event. */
   private long holdsAndReleases() {
     long[] nanos = new long[MEASURED];
     for (int at = 0; at < MEASURED; at++) {

@@ -25,7 +25,7 @@ public final class Accessibility {
 
   private Accessibility() {}
 
-  /** Holds a page to having no serious and no critical violation in the state that it is in. */
+  /** Fails on serious and critical violations in the page's current state. */
   public static void assertWell(Page page, String state) {
     if (!Boolean.TRUE.equals(page.evaluate("() => 'axe' in window"))) {
       page.evaluate(AXE);

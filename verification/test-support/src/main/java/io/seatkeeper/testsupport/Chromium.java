@@ -48,7 +48,7 @@ public final class Chromium implements AutoCloseable {
     this.driver = used == null ? new Driver() : used;
   }
 
-  /** The same with all that people's browsers have, such as notifications. It takes more work. */
+  /** Uses the full browser, which supports notifications but needs more CPU time. */
   public static Chromium whole() {
     return new Chromium(RequiredProgram.wholeChromium());
   }

@@ -8,17 +8,15 @@ import java.util.function.BooleanSupplier;
 public final class Until {
   private static final Duration POLL = Duration.ofMillis(5);
 
-  /** Only what never comes about takes so long, however busy the machine is. */
+  /** Long enough for any condition that does become true, however busy the machine is. */
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
   private Until() {}
 
-  /** Waits, bounded, until a condition holds. */
   public static void holds(String what, BooleanSupplier condition) {
     holds(what, DEADLINE, condition);
   }
 
-  /** The same with a deadline of its own. */
   public static void holds(String what, Duration within, BooleanSupplier condition) {
     long deadline = System.nanoTime() + within.toNanos();
     while (!condition.getAsBoolean()) {

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PageBundler {
   /**
-   * A file, named after the module that it begins with.
+   * An output file, named after its entry module.
    *
-   * @param later the files that import it: it has what several of these need
+   * @param later the bundles that import it; it contains the modules that several of them share
    */
   private record Bundle(String name, List<Bundle> later) {
     Bundle(String name, Bundle... later) {
@@ -59,8 +59,8 @@ public final class PageBundler {
           new Bundle("puzzle-worker"));
 
   /**
-   * Names the files, a line for each, and what they were made of, with its SHA-256: nodes leave
-   * them out when their own modules are others.
+   * Lists the bundles, and their source modules with SHA-256 digests. Nodes ignore the bundles if
+   * their own modules differ.
    */
   private static final String CONTENTS = "contents.txt";
 
@@ -83,7 +83,7 @@ public final class PageBundler {
         bundler.target.resolve(CONTENTS), bundler.contents + bundler.modules.digests());
   }
 
-  /** Makes a file with those that import it. Nodes serve files that are alone at more addresses. */
+  /** Compiles a bundle with those that import it. Nodes serve standalone bundles at more URLs. */
   private void make(Bundle first) throws IOException {
     List<JSChunk> files = new ArrayList<>();
     place(first, null, new HashSet<>(), files);
@@ -102,7 +102,7 @@ public final class PageBundler {
     }
   }
 
-  /** Gives a file the modules that it needs or that later ones share, and have no place yet. */
+  /** Assigns a bundle the unassigned modules that it needs or that its importers share. */
   private void place(
       Bundle bundle, @Nullable JSChunk before, Set<String> placed, List<JSChunk> files)
       throws IOException {
@@ -126,7 +126,7 @@ public final class PageBundler {
     }
   }
 
-  /** The modules of a file and of those that import it, each behind what it needs itself. */
+  /** Returns the modules of a bundle and its importers, dependencies first. */
   private Set<String> neededBy(Bundle bundle) throws IOException {
     Set<String> needed = new LinkedHashSet<>(modules.neededBy(bundle.module()));
     for (Bundle later : bundle.later()) {

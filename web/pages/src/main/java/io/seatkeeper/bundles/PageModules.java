@@ -29,14 +29,14 @@ import java.util.stream.Stream;
 final class PageModules {
   private static final String LIBRARIES = "/META-INF/resources/webjars/";
 
-  /** An import that is there from the start; {@code import(…)} is for later. */
+  /** Matches static imports, but not {@code import(…)}. */
   private static final Pattern IMPORT =
       Pattern.compile(
           "((?:^|[;}])(?:import|export)\\b(?:[\\w$*{},\\s]*\\bfrom|[\\w$*{},]*from)?\\s*)(['\"])([^'\"\\n"
               + "]+)\\2",
           Pattern.MULTILINE);
 
-  /** What a library's bare name stands for. Pages import Lit as a module of theirs. */
+  /** Entry files by bare library name. Pages import Lit through a module of their own. */
   private static final Map<String, String> ENTRIES =
       Map.of(
           "lit", "lasting-lit.js",
@@ -56,7 +56,7 @@ final class PageModules {
 
   private PageModules() {}
 
-  /** Those in the folders below a folder. */
+  /** Reads the modules in a folder's subfolders. */
   static PageModules in(Path folder) throws IOException {
     PageModules modules = new PageModules();
     try (Stream<Path> files = Files.walk(folder, 2)) {
@@ -67,14 +67,14 @@ final class PageModules {
     return modules;
   }
 
-  /** A module with all that it needs, each behind what it needs itself. */
+  /** Returns a module and its transitive imports, dependencies first. */
   SequencedSet<String> neededBy(String name) throws IOException {
     SequencedSet<String> needed = new LinkedHashSet<>();
     collect(name, new LinkedHashSet<>(), needed);
     return needed;
   }
 
-  /** What the pages' own modules are: a line for each, with its name and its SHA-256. */
+  /** Returns one line per page module, with its name and SHA-256. */
   String digests() {
     return own.entrySet().stream()
         .map(module -> module.getKey() + " " + digest(module.getValue()) + "\n")

@@ -24,8 +24,8 @@ final class BodyCollector {
       Pattern.compile("/v1/charts/[^/]+(/drawing)?|/v1/drawings/preview");
 
   /**
-   * Drawings of less than 10 MB, whose length has so many digits, go on as they came: data nodes of
-   * earlier builds take no others.
+   * Drawings below 10 MB (at most this many digits) are forwarded uncompressed: data nodes of
+   * earlier builds accept nothing else.
    */
   private static final int PLAIN_DIGITS = 7;
 
@@ -46,7 +46,7 @@ final class BodyCollector {
     return DRAWING.matcher(String.valueOf(request.path())).matches();
   }
 
-  /** Whether the body of a request becomes packed here. */
+  /** Whether the gateway compresses the request's body. */
   static boolean packs(HttpServerRequest request) {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return isDrawing(request)
@@ -55,10 +55,7 @@ final class BodyCollector {
         && (length == null || length.length() > PLAIN_DIGITS);
   }
 
-  /**
-   * Collects it; calls one of {@code whole}, {@code refuse} and, if the caller leaves, {@code
-   * left}.
-   */
+  /** Buffers the body, then calls exactly one of the callbacks. */
   void collect(
       Vertx vertx, long millis, Consumer<Buffer> whole, Consumer<Problem> refuse, Runnable left) {
     long timer =
@@ -103,7 +100,6 @@ final class BodyCollector {
     }
   }
 
-  /** Gives back what the body took of the budget. */
   void release() {
     bodyBuffer.release();
   }

@@ -56,7 +56,7 @@ final class CatchUpFeed {
     }
   }
 
-  /** Joins the others, or begins a feed that others can join; false when it is too early. */
+  /** Joins the event's shared feed, or starts it; false if that is not possible yet. */
   boolean join() {
     if (over) {
       return true;

@@ -64,33 +64,31 @@ final class DataNode {
     unansweredChecks.updateAndGet(count -> responded ? 0 : Math.min(count + 1, DOWN_CHECKS));
   }
 
-  /** Whether it has stopped responding, as after a power failure. */
   boolean isDown() {
     return unansweredChecks.get() == DOWN_CHECKS;
   }
 
-  /** Whether it said lately that it takes requests. */
+  /** Whether its recent health checks report it as ready. */
   boolean isReady() {
     return ready;
   }
 
-  /** It was asked whether it takes requests. */
+  /** Records a health check's result, and clears the suspicion. */
   void ready(boolean isReady) {
     ready = isReady;
     suspect = false;
   }
 
-  /** Whether a connection to it was lost since it was asked last. */
+  /** Whether a connection was lost, or a health check went unanswered, since the last result. */
   boolean isSuspect() {
     return suspect;
   }
 
-  /** A connection to it was lost. */
   void suspect() {
     suspect = true;
   }
 
-  /** What this gateway has there of one sort that is not answered to the end. */
+  /** Returns this gateway's unfinished requests of one class on the node. */
   int underWay(TrafficClass trafficClass) {
     return counter(trafficClass).get();
   }

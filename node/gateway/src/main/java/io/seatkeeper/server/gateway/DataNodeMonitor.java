@@ -26,7 +26,7 @@ final class DataNodeMonitor {
   private static final int SERVING = 200;
   private static final int NOT_SERVING = 503;
 
-  /** How often the reason is logged again while a node is not ready. */
+  /** Failed checks between repeated log messages while a node is not ready. */
   private static final long REMINDER_CHECKS = 60;
 
   private final Vertx vertx;

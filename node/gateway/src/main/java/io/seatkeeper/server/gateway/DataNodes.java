@@ -30,7 +30,6 @@ final class DataNodes {
     return leaderCache;
   }
 
-  /** Starts polling. */
   void watch(Vertx vertx, HttpClient client, boolean tls) {
     List<DataNodeMonitor> monitors =
         all.stream().map(node -> new DataNodeMonitor(vertx, client, tls, node)).toList();
@@ -38,14 +37,13 @@ final class DataNodes {
     vertx.setPeriodic(EVERY_MILLIS, _ -> leaderCache.tidy());
   }
 
-  /** How many are ready. */
   long ready() {
     return all.stream().filter(DataNode::isReady).count();
   }
 
   /**
-   * The ready node with the least of that sort under way of those that were not tried, one that is
-   * suspect only where all are; null for none.
+   * Returns the ready, untried node with the fewest requests of that class in flight, or null. A
+   * suspect node is chosen only if all are suspect.
    */
   @Nullable DataNode choose(TrafficClass trafficClass, Collection<DataNode> tried) {
     int turn = ThreadLocalRandom.current().nextInt(all.size());

@@ -23,10 +23,10 @@ final class FeedMultiplexer {
   }
 
   /**
-   * Passes on what a data node answers somebody who wants to watch.
+   * Streams a data node's feed to a new watcher.
    *
-   * @param released hears once that the data node has nothing to do with it any more
-   * @param left hears once that nobody watches there any more
+   * @param released called once when the data node's stream is released
+   * @param left called once when the watcher is gone
    */
   void begin(
       HttpServerRequest request, HttpClientResponse answer, Runnable released, Runnable left) {
@@ -35,12 +35,12 @@ final class FeedMultiplexer {
         .start();
   }
 
-  /** The feed that others share already; null for none. */
+  /** Returns null if the event has no shared feed. */
   @Nullable SharedFeed of(String event) {
     return shared.get(event);
   }
 
-  /** Has others join a feed that was one onlooker's own. */
+  /** Turns one watcher's feed into the event's shared feed. */
   void share(
       String event, UpstreamStream upstreamStream, FeedStreamParser parser, GatewayWatcher first) {
     SharedFeed feed =
@@ -49,7 +49,7 @@ final class FeedMultiplexer {
     feed.start(first);
   }
 
-  /** Has an onlooker who cannot join yet try again when the others were told more. */
+  /** Retries a watcher's join after the shared feed's next message. */
   void waits(String event, CatchUpFeed early) {
     SharedFeed feed = shared.get(event);
     if (feed != null) {

@@ -7,20 +7,20 @@ import io.vertx.core.buffer.Buffer;
  * reached.
  */
 final class FeedStreamParser {
-  /** What stands before the version that a new watcher has been told everything of. */
+  /** Precedes the version up to which a new watcher has received everything. */
   private static final String TOLD = ": told ";
 
-  /** What stands before the version that changes lead to. */
+  /** Precedes the version that a message's changes lead to. */
   private static final String CHANGED = "event: changes\ndata: {\"version\":";
 
-  /** An id, the name of the message and the version are in these. */
+  /** Enough characters for a message's id, name and version. */
   private static final int MAX_HEAD = 256;
 
   private final StringBuilder head = new StringBuilder();
   private boolean lineEnded;
   private long version = -1;
 
-  /** Reads from there to the end of a message; where that is, or -1 when it has not come yet. */
+  /** Returns the offset after the current message; -1 if its end has not arrived. */
   int next(Buffer piece, int from) {
     for (int at = from; at < piece.length(); at++) {
       byte each = piece.getByte(at);
@@ -55,12 +55,12 @@ final class FeedStreamParser {
     return end == from ? version : Long.parseLong(head, from, end, 10);
   }
 
-  /** Whether nothing of the next message has come. */
+  /** Whether the parser is at a message boundary. */
   boolean isBetween() {
     return head.isEmpty();
   }
 
-  /** What a watcher who got all of it knows; -1 as long as not everything was told that is. */
+  /** Returns the event version reached; -1 until the initial catch-up is complete. */
   long version() {
     return version;
   }

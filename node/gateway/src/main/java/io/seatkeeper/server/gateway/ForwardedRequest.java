@@ -55,12 +55,11 @@ final class ForwardedRequest {
   private boolean left;
   private boolean over;
 
-  /** Hears how the request ends. */
   interface Ending {
-    /** The head of an answer is on its way to the caller. */
+    /** Called when the response's head is sent to the client. */
     void answered(int status);
 
-    /** Nothing is under way for it any more. */
+    /** Called when nothing is in flight for the request any more. */
     void ended();
   }
 
@@ -84,7 +83,7 @@ final class ForwardedRequest {
     step(this::attempt);
   }
 
-  /** Goes on, unless it is over; whatever goes wrong there, the request has an end. */
+  /** Runs a step unless the request has ended. An exception ends it with an error. */
   private void step(Runnable next) {
     if (over) {
       return;
@@ -111,7 +110,6 @@ final class ForwardedRequest {
     }
   }
 
-  /** Nothing is under way any more. */
   private void end() {
     over = true;
     leaveNode();
@@ -128,8 +126,8 @@ final class ForwardedRequest {
   }
 
   /**
-   * The caller is gone, or has its answer. What changes something is carried out all the same, and
-   * is under way until the data node says how that went.
+   * The client has disconnected or has its response. A write still runs, and counts as in flight
+   * until the data node responds.
    */
   private void leave() {
     left = true;
@@ -304,10 +302,7 @@ final class ForwardedRequest {
     }
   }
 
-  /**
-   * Whether a node's refusal is not the whole story: that it did not carry the request out says
-   * nothing of the one that was lost with it before.
-   */
+  /** One node's rejection does not show whether a previously lost node executed the request. */
   private boolean leavesDoubt(HttpClientResponse answer) {
     return uncertain && (answer.statusCode() == UNAVAILABLE || answer.statusCode() == TOO_MANY);
   }
@@ -318,8 +313,8 @@ final class ForwardedRequest {
   }
 
   /**
-   * Whether a refusal is about the node: it stops, or lacks what the caller has seen. Nothing was
-   * carried out. Overload is not: it is not cured by asking thrice.
+   * Whether the node is stopping or behind the client's causal token, so nothing was executed.
+   * Overload does not count: retries would not cure it.
    */
   private static boolean isElsewhereBetter(Buffer problem) {
     String text = problem.toString(UTF_8);

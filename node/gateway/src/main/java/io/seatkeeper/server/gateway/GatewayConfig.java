@@ -38,16 +38,14 @@ public record GatewayConfig(
     TrustedProxies proxies,
     AllowedOrigins origins,
     @Nullable HttpsSettings https) {
-  /** How long a data node may take where nothing else is said: more than its log may take. */
+  /** The default response timeout; longer than the timeout of the data node's log. */
   public static final long ANSWER_MILLIS = 20_000;
 
-  /** What somebody who watches takes of the heap, with some room: docs/operators/performance.md. */
+  /** Heap per watcher, with a margin: docs/operators/performance.md. */
   private static final long WATCHER_BYTES = 16 * 1024;
 
-  /** The most live feeds that can be asked for. */
   public static final int MAX_WATCHERS = 1_000_000;
 
-  /** How many data nodes can be listed. */
   public static final int MAX_NODES = 64;
 
   public GatewayConfig {
@@ -73,8 +71,8 @@ public record GatewayConfig(
   }
 
   /**
-   * How many may watch where nothing else is said: as many as half of this process's heap is enough
-   * for, and three quarters of the files that it may open.
+   * Returns as many watchers as fit in half the heap and three quarters of the file descriptor
+   * limit.
    */
   public static int watchersThatFit() {
     long files =
@@ -89,7 +87,6 @@ public record GatewayConfig(
     return Math.clamp(watchers, 1, MAX_WATCHERS);
   }
 
-  /** The same on another address and port. */
   public GatewayConfig listening(String otherHost, int otherPort) {
     return new GatewayConfig(
         otherHost,

@@ -52,7 +52,7 @@ final class GatewayRequestHandler implements RequestListener {
   private static final int TOO_MANY = 429;
   private static final int UNAVAILABLE = 503;
 
-  /** The route of what is refused here, as meters have it. */
+  /** The route label in metrics for requests that the gateway rejects. */
   private static final String NO_ROUTE = "none";
 
   private static final List<HttpMethod> METHODS =
@@ -125,7 +125,7 @@ final class GatewayRequestHandler implements RequestListener {
     return request -> begin(here, request);
   }
 
-  /** What belongs to one event loop. */
+  /** The state of one event loop. */
   private record Here(EventLoopMailbox loop, FeedMultiplexer feeds) {}
 
   @Override
@@ -147,12 +147,12 @@ final class GatewayRequestHandler implements RequestListener {
     writer.malformed(request);
   }
 
-  /** Says from now on that it is not ready. */
+  /** Fails readiness checks from now on. */
   void stop() {
     stopping = true;
   }
 
-  /** Refuses requests from now on and ends live feeds, whose watchers come back elsewhere. */
+  /** Rejects new requests and ends live feeds, whose watchers reconnect elsewhere. */
   void drain() {
     draining = true;
     open.forEach(
@@ -206,7 +206,7 @@ final class GatewayRequestHandler implements RequestListener {
     return well ? response : response.with("retry-after", "1");
   }
 
-  /** The HTTPS port is for visitors, and a gateway knows no keys to tell others by. */
+  /** The HTTPS port is public, and a gateway has no keys with which to authenticate operators. */
   private void scrape(HttpServerRequest request) {
     if (request.isSSL()) {
       refuse(
@@ -285,7 +285,7 @@ final class GatewayRequestHandler implements RequestListener {
         .allowing(methods);
   }
 
-  /** Sends a request on that is here in whole; one that begins a purchase only if it is let in. */
+  /** Forwards a fully received request. One that starts a purchase must first be admitted. */
   private void forward(
       Here here, HttpServerRequest request, @Nullable Buffer body, Runnable release) {
     long beganNanos = EventLoopMailbox.nanos();
@@ -344,25 +344,24 @@ final class GatewayRequestHandler implements RequestListener {
   }
 
   /**
-   * Whether a data node had work with a request. What it refuses at its door, for a missing key or
-   * because the address asks too often, must not use up what is let in here: keys and limits are
-   * the data nodes' to know.
+   * Only data nodes know keys and rate limits, so requests that they reject for these must not use
+   * up the gateway's admissions.
    */
   private static boolean isWork(int status) {
     return status != KEY_UNKNOWN && status != TOO_MANY;
   }
 
-  /** The method as meters have it, which keep what they were told once: no caller's own words. */
+  /** Metrics keep every label value, so clients must not choose it. */
   private static String method(HttpServerRequest request) {
     return METHODS.contains(request.method()) ? request.method().name() : "other";
   }
 
-  /** What traffic is forwarded over: no sort takes another one's connections. */
+  /** Each traffic class has its own connection pool. */
   HttpClient client(TrafficClass trafficClass) {
     return Objects.requireNonNull(clients.get(trafficClass));
   }
 
-  /** Gives a forwarded request its headers: the caller's, who that is, and what only we know. */
+  /** Copies the client's headers, and adds its address and the gateway's own headers. */
   void headers(HttpServerRequest request, HttpClientRequest forwarded) {
     ForwardedHeaders.copy(request.headers(), forwarded.headers());
     if (BodyCollector.packs(request)) {
@@ -393,7 +392,7 @@ final class GatewayRequestHandler implements RequestListener {
         .set("x-forwarded-proto", "https".equalsIgnoreCase(protocol) ? "https" : "http");
   }
 
-  /** Refuses what no data node has seen, and counts it as nodes do. */
+  /** Rejects a request without forwarding it, and records it in metrics as data nodes do. */
   private void refuseHere(HttpServerRequest request, Problem problem, long beganNanos) {
     metricRegistry.answered(
         NO_ROUTE, method(request), problem.status(), EventLoopMailbox.nanos() - beganNanos);

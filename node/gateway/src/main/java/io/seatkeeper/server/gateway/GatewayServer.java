@@ -36,12 +36,12 @@ public final class GatewayServer implements AutoCloseable {
   /** Less than a data node keeps an idle connection. */
   private static final int KEEP_SECONDS = 30;
 
-  /** A data node says something on a live feed every ten seconds. */
+  /** A data node writes to a live feed every ten seconds. */
   private static final int SILENT_SECONDS = 60;
 
   private static final int MAX_CONNECTIONS = 1024;
 
-  /** Each takes four people a second into a line. */
+  /** Each connection adds four visitors per second to a queue. */
   private static final int MAX_JOINING = 4096;
 
   private final GatewayConfig config;
@@ -144,20 +144,18 @@ public final class GatewayServer implements AutoCloseable {
         new PoolOptions().setHttp1MaxSize(connections).setMaxWaitQueueSize(MAX_CONNECTIONS));
   }
 
-  /** How it fares, in a line. */
   public String statusLine() {
     return "gateway: %d of %d data nodes are ready"
         .formatted(requestHandler.nodes().ready(), requestHandler.nodes().all().size());
   }
 
-  /** The port it listens on. */
   public int port() {
     return listeners.port();
   }
 
   /**
-   * Says that it is not ready any more and serves on for the configured while; then takes no more
-   * requests and answers those in progress. Does nothing the second time.
+   * Fails readiness checks and keeps serving for the configured time, then rejects new requests and
+   * finishes those in progress. Idempotent.
    */
   @Override
   public synchronized void close() {

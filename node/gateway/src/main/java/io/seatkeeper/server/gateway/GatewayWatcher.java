@@ -15,16 +15,16 @@ final class GatewayWatcher {
   /** The number of the first message of the shared feed that was not sent yet. */
   long next;
 
-  /** Where it stands among those who share the feed. */
+  /** Its index among the shared feed's watchers. */
   int place;
 
-  /** Since when nothing could be sent because nothing is read; 0 when something can. */
+  /** The time since which its write queue has been full; 0 if it is not. */
   long fullSinceNanos;
 
   /**
-   * Who sent a request that is being answered.
+   * Creates a watcher.
    *
-   * @param left hears once that nobody watches there any more
+   * @param left called once when the watcher is gone
    */
   GatewayWatcher(HttpServerRequest request, Runnable left) {
     this.request = request;
@@ -35,7 +35,7 @@ final class GatewayWatcher {
     return request.response();
   }
 
-  /** Has somebody, and nobody else from now on, hear when nobody watches there any more. */
+  /** Replaces the listener that is called when the watcher is gone. */
   void whenGone(Runnable heard) {
     HttpServerResponse response = response();
     response.exceptionHandler(_ -> go(heard));
@@ -55,14 +55,14 @@ final class GatewayWatcher {
     return gone || response().ended() || response().closed();
   }
 
-  /** Ends the answer; the browser comes back with the last id it has seen. */
+  /** Ends the response; the browser reconnects with the last id that it received. */
   void end() {
     if (!isGone()) {
       var _ = response().end();
     }
   }
 
-  /** Ends the answer without waiting for what was not read. */
+  /** Ends the response without waiting for unread data. */
   void cutOff() {
     RequestAborter.cutOff(request);
   }

@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  * concurrent use.
  */
 final class LeaderCache {
-  /** With so many requests under way a node is busy. It is less than a node lets in at first. */
+  /** Requests in flight at which a node counts as busy; below a node's initial admission limit. */
   static final int BUSY_REQUESTS = 48;
 
   /** The same for orders, which are not subject to admission and cost a follower more. */
   static final int BUSY_REQUESTS_FOR_ORDERS = 256;
 
-  /** A leader that has stopped answering, or leads no more, is chosen for so long at most. */
+  /** Limits the time for which an unresponsive or former leader is still chosen. */
   static final long FRESH_NANOS = Duration.ofMillis(250).toNanos();
 
-  /** For so long changes are spread after the leader has turned one away. */
+  /** The time for which writes are spread over all nodes after the leader rejected one. */
   static final long SPREAD_NANOS = Duration.ofSeconds(2).toNanos();
 
-  /** Joining a line is no work for the log, and comes in crowds. */
+  /** Excludes queue joins, which are no work for the log and come in crowds. */
   private static final Pattern CHANGE = Pattern.compile("/v1/events/([^/]+)/(?!line).*");
 
   private static final Pattern ORDERS = Pattern.compile("/v1/events/[^/]+/orders(/.*)?");
@@ -40,7 +40,7 @@ final class LeaderCache {
   private final Map<String, Word> byEvent = new ConcurrentHashMap<>();
 
   /**
-   * What is done with an event's changes until a time.
+   * The routing of an event's writes until a deadline.
    *
    * @param leader null to spread them
    */
@@ -63,7 +63,7 @@ final class LeaderCache {
     return change.matches() ? change.group(1) : null;
   }
 
-  /** The leader, if it should get the event's next change, which has this path. */
+  /** Returns the leader if it should get the event's next write; otherwise null. */
   @Nullable DataNode of(String event, String path) {
     Word word = byEvent.get(event);
     DataNode leader = word != null && word.holdsAt(nanoTime.getAsLong()) ? word.leader() : null;
@@ -77,7 +77,6 @@ final class LeaderCache {
         >= (ORDERS.matcher(path).matches() ? BUSY_REQUESTS_FOR_ORDERS : BUSY_REQUESTS);
   }
 
-  /** A node has answered a change as the leader. */
   void leads(String event, DataNode node) {
     long now = nanoTime.getAsLong();
     byEvent.merge(
@@ -86,14 +85,12 @@ final class LeaderCache {
         (before, fresh) -> before.leader() == null && before.holdsAt(now) ? before : fresh);
   }
 
-  /** A node has turned a change away. */
   void turnedAway(String event, DataNode node) {
     long until = nanoTime.getAsLong() + SPREAD_NANOS;
     byEvent.computeIfPresent(
         event, (_, before) -> node.equals(before.leader()) ? new Word(null, until) : before);
   }
 
-  /** Forgets what holds no more. */
   void tidy() {
     long now = nanoTime.getAsLong();
     byEvent.values().removeIf(word -> !word.holdsAt(now));

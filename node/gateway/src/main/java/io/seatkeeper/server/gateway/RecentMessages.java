@@ -12,7 +12,10 @@ final class RecentMessages {
   private static final int MOST = 512;
   private static final int MAX_BYTES = 1024 * 1024;
 
-  /** What follows a change without raising the version was told everybody after so long. */
+  /**
+   * After this time, every watcher has the messages that follow a change without raising the
+   * version.
+   */
   private static final long TOLD_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Deque<Message> messages = new ArrayDeque<>();
@@ -25,7 +28,7 @@ final class RecentMessages {
 
   private record Message(Buffer text, long version, long atNanos) {}
 
-  /** None yet, of an event with that version. */
+  /** Creates an empty buffer at an event version. */
   RecentMessages(long version) {
     this.versionBefore = version;
   }
@@ -41,7 +44,6 @@ final class RecentMessages {
     }
   }
 
-  /** The number that the next message gets. */
   long end() {
     return firstNumber + messages.size();
   }
@@ -51,9 +53,9 @@ final class RecentMessages {
   }
 
   /**
-   * The first message for who was told the event up to a version; -1 when that is not known here
-   * yet, or too long ago. What was told right after the change that led there is told again: it may
-   * not have come to them.
+   * Returns the first message for a watcher at a version; -1 if that version has not arrived yet or
+   * is too old. Messages just after that version's change are repeated, since the watcher may have
+   * missed them.
    */
   long after(long version, long nowNanos) {
     long known = versionBefore;
@@ -75,7 +77,7 @@ final class RecentMessages {
     return known == version ? next : -1;
   }
 
-  /** The text of a message and all behind it, which is the same for nearly everybody. */
+  /** Returns the messages from a number on. Cached, since nearly all watchers need the same. */
   Buffer from(long number) {
     if (joinedFrom != number || joinedEnd != end()) {
       joined = Buffer.buffer();

@@ -16,9 +16,9 @@ final class ResponsePump {
   private boolean stopped;
 
   /**
-   * From one side to the other.
+   * Creates a pump.
    *
-   * @param passed hears of each piece once it was passed on
+   * @param passed called with each chunk after it was written
    */
   ResponsePump(HttpClientResponse from, HttpServerResponse to, Consumer<Buffer> passed) {
     this.from = from;
@@ -27,9 +27,9 @@ final class ResponsePump {
   }
 
   /**
-   * Begins.
+   * Starts streaming.
    *
-   * @param ended hears once when nothing more comes: whether it was cut
+   * @param ended called once at the end, with true if the stream broke off
    */
   void start(Consumer<Boolean> ended) {
     from.handler(this::pass);
@@ -37,7 +37,7 @@ final class ResponsePump {
     from.exceptionHandler(_ -> end(ended, true));
   }
 
-  /** Has somebody else hear what comes from now on, from the side that it comes from. */
+  /** Stops streaming, so that another handler can take over the source. */
   void stop() {
     stopped = true;
     to.drainHandler(null);

@@ -22,10 +22,10 @@ final class SharedFeed {
   private static final long LAG_NANOS =
       TimeUnit.MILLISECONDS.toNanos(LiveFeedLimits.DEFAULT.lagMillis());
 
-  /** How soon it looks again whether somebody reads on. */
+  /** The delay before a watcher with a full write queue is checked again. */
   private static final long LOOK_AGAIN_MILLIS = 500;
 
-  /** So many are written to before the loop turns to others. */
+  /** Watchers written to before the feed yields the event loop. */
   private static final int MAX_A_TURN = 256;
 
   private final TimeSource time;
@@ -43,9 +43,9 @@ final class SharedFeed {
   private boolean over;
 
   /**
-   * A feed that goes on from where a reader is.
+   * Continues a feed from a parser's position.
    *
-   * @param ended hears once that nobody can join any more
+   * @param ended called once when no more watchers can join
    */
   SharedFeed(
       Vertx vertx,
@@ -69,7 +69,7 @@ final class SharedFeed {
     upstreamStream.answer().exceptionHandler(_ -> lost());
   }
 
-  /** Takes an onlooker in who knows the event up to a version; false when it is not known here. */
+  /** Adds a watcher at an event version; false if that version is not buffered. */
   boolean join(GatewayWatcher gatewayWatcher, long version) {
     long next = recent.after(version, time.nanos());
     if (next < 0) {
@@ -105,7 +105,7 @@ final class SharedFeed {
     }
   }
 
-  /** The data node is lost or has ended the feed: all come back with the last id they have seen. */
+  /** The data node is lost or has ended the feed. All watchers reconnect with their last id. */
   private void lost() {
     if (over) {
       return;
@@ -135,7 +135,7 @@ final class SharedFeed {
     }
   }
 
-  /** Sends what has come to everybody, after a pause that is the longer the more they are. */
+  /** Schedules a write to all watchers, after a pause that grows with their number. */
   private void sendSoon() {
     if (sending || over) {
       return;
@@ -146,7 +146,7 @@ final class SharedFeed {
     vertx.setTimer(Math.max(1, millis), _ -> sendTo(onlookers.size(), recent.end()));
   }
 
-  /** Sends to those who stand before a place, the last ones first: those who go leave no gap. */
+  /** Writes to the watchers below an index, last first, so that removals skip none. */
   private void sendTo(int places, long end) {
     int rest = Math.max(0, places - MAX_A_TURN);
     for (int place = places - 1; place >= rest; place--) {

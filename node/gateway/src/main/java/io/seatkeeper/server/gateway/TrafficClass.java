@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
  * outnumber buyers, and buyers who hold seats must not wait behind those who do not yet.
  */
 enum TrafficClass {
-  /** What is answered and over. */
+  /** Ordinary requests. */
   REQUESTS,
-  /** Purchases that begin. */
+  /** Requests that start a purchase. */
   BEGINNINGS,
-  /** People who join a line: answered together with others, a quarter of a second later. */
+  /** Queue joins, which get their responses in batches, a quarter of a second later. */
   JOINS,
   /** Live feeds, which do not end. */
   FEEDS;

@@ -8,7 +8,7 @@ import io.vertx.core.http.HttpClientResponse;
  * @param released hears once that the data node has nothing to do with it any more
  */
 record UpstreamStream(HttpClientResponse answer, Runnable released) {
-  /** Tells the data node that nobody needs it. */
+  /** Cancels the upstream request. */
   void drop() {
     answer.handler(_ -> {});
     answer.endHandler(_ -> {});

@@ -8,7 +8,7 @@ public final class CellFills {
   /** White is what a cell without a colour shows. */
   public static final int NONE = 0xFFFFFF;
 
-  /** The seats of the largest house twice over. */
+  /** Twice the seats of the largest venue. */
   private static final int MAX_CELLS = 400_000;
 
   private record Spot(long line, int column) {}
@@ -22,12 +22,10 @@ public final class CellFills {
     }
   }
 
-  /** The colour of a cell. */
   public int at(int line, int column) {
     return colours.getOrDefault(new Spot(line, column), NONE);
   }
 
-  /** Whether the sheet has more colours than were kept. */
   public boolean isFull() {
     return colours.size() >= MAX_CELLS;
   }

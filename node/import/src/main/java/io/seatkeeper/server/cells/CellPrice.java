@@ -25,7 +25,6 @@ public final class CellPrice {
 
   private CellPrice() {}
 
-  /** Whether a cell has nothing but a price. */
   public static boolean isOne(String cell) {
     return PRICE.matcher(cell).matches();
   }

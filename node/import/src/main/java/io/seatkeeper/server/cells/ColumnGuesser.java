@@ -25,10 +25,9 @@ public final class ColumnGuesser {
   private ColumnGuesser() {}
 
   /**
-   * What a column has.
+   * Counts of a column's cells.
    *
-   * @param changes how often it has another text than the line above
-   * @param distinct how many texts there are
+   * @param changes cells that differ from the one above
    */
   private record Content(
       int column,
@@ -76,7 +75,7 @@ public final class ColumnGuesser {
       return 2 * ranges > filled;
     }
 
-    /** Whether it only counts the lines. */
+    /** Whether all values differ, as line numbers do. */
     boolean runs() {
       return distinct == filled && filled > 1;
     }
@@ -86,7 +85,7 @@ public final class ColumnGuesser {
     }
   }
 
-  /** Adds to the columns that are known. */
+  /** Returns the known mapping with guesses for the other columns. */
   public static SeatListColumnMapping of(List<SheetRow> lines, SeatListColumnMapping known) {
     List<SheetRow> telling = lines.stream().limit(TELLING_LINES).toList();
     int width = telling.stream().mapToInt(SheetRow::width).max().orElse(0);

@@ -15,10 +15,10 @@ public final class ColumnHeaderNormalizer {
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
 
-  /** Where a word ends in {@code SectionName}. */
+  /** A word boundary in camel case, as in {@code SectionName}. */
   private static final Pattern HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu}\\p{Ll})");
 
-  /** Words that say nothing beside another one, as in "No. of the seat" or "Preis in EUR". */
+  /** Words that are ignored beside another one, as in "No. of the seat" or "Preis in EUR". */
   private static final Set<String> BESIDE =
       Set.of(
           ("nr no n num numero number nummer name nom nombre nome label bezeichnung is of the de du"
@@ -33,7 +33,7 @@ public final class ColumnHeaderNormalizer {
 
   private ColumnHeaderNormalizer() {}
 
-  /** A header without accents, signs, and words that say nothing; empty for what is no header. */
+  /** Removes accents, punctuation and filler words; empty if the text cannot be a header. */
   public static String plain(String header) {
     List<String> words = words(header);
     if (words.isEmpty()) {
@@ -47,7 +47,7 @@ public final class ColumnHeaderNormalizer {
     return telling.isEmpty() ? String.join("", words) : telling;
   }
 
-  /** The same with all its words. */
+  /** Like {@link #plain}, but keeps filler words. */
   public static String joined(String header) {
     return String.join("", words(header));
   }
@@ -65,7 +65,7 @@ public final class ColumnHeaderNormalizer {
         .toList();
   }
 
-  /** None of the words has one, and most seats do. */
+  /** No known header contains a digit, and most seats do. */
   private static boolean hasDigit(String header) {
     for (int at = 0; at < header.length(); at++) {
       if (header.charAt(at) >= '0' && header.charAt(at) <= '9') {

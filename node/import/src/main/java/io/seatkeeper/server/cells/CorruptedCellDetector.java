@@ -11,9 +11,9 @@ public final class CorruptedCellDetector {
   private CorruptedCellDetector() {}
 
   /**
-   * What to tell of a date or an error where a name should stand; null for none.
+   * Returns an error message if a cell has a date or a formula error instead of a name, else null.
    *
-   * @param what the column, in a word
+   * @param what the column's name in the message
    * @param hasRanges whether the column has texts such as 1-12, which CSV then has as dates
    */
   public static @Nullable String told(String cell, String what, boolean hasRanges) {

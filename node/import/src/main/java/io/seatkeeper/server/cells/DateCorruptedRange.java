@@ -31,12 +31,11 @@ public final class DateCorruptedRange {
 
   private DateCorruptedRange() {}
 
-  /** What stands in a cell of a workbook that has a date, which is given as in ISO 8601. */
+  /** Returns the cell text that represents a workbook's date, given in ISO 8601. */
   public static String ofWorkbook(String date) {
     return MARK + date;
   }
 
-  /** Whether a workbook says that a cell has a date. */
   public static boolean isOfWorkbook(String cell) {
     return cell.startsWith(MARK);
   }
@@ -48,7 +47,6 @@ public final class DateCorruptedRange {
         : cell;
   }
 
-  /** Whether a cell has one. */
   public static boolean isOne(String cell) {
     return cell.length() >= SHORTEST
         && !SeatRangeCell.isNumber(cell)

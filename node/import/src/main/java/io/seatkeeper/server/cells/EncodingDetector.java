@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * letters of a single language.
  */
 public final class EncodingDetector {
-  /** What Excel saves CSV as, where it does not save UTF-8. */
+  /** Excel's CSV encoding when it does not save UTF-8. */
   private static final String USUAL = "windows-1252";
 
   private static final int MAX_WORDS = 300;
@@ -74,7 +74,6 @@ public final class EncodingDetector {
         .toList();
   }
 
-  /** Whether somebody may name it. */
   public static boolean isKnown(String name) {
     try {
       return Charset.isSupported(name);
@@ -97,9 +96,9 @@ public final class EncodingDetector {
   }
 
   /**
-   * The code pages in which all words are ones, each with some of them; of those in which they read
-   * the same, the first. The usual one stands alone where it makes western words, and where none
-   * makes sense.
+   * Returns the code pages in which all words are plausible, each with sample words; of those that
+   * decode alike, only the first. The default is the only result if it yields western words, or if
+   * none is plausible.
    */
   public static Map<Charset, String> likely(byte[] bytes) {
     List<byte[]> telling = telling(bytes);
@@ -145,7 +144,7 @@ public final class EncodingDetector {
     return new EncodingDetector(read);
   }
 
-  /** The words with a byte beyond ASCII, each once, the first of them. */
+  /** Returns the first distinct words that contain a non-ASCII byte. */
   private static List<byte[]> telling(byte[] bytes) {
     Map<ByteBuffer, byte[]> words = new LinkedHashMap<>();
     int start = 0;
@@ -237,7 +236,7 @@ public final class EncodingDetector {
     return inner.chars().allMatch(Character::isLetter);
   }
 
-  /** Some of the words, the longest first: they tell the most. */
+  /** Prefers the longest words, which reveal the most. */
   private String shown() {
     return words.stream()
         .filter(word -> word.chars().anyMatch(Character::isLetter))

@@ -19,14 +19,14 @@ public final class ExampleCollector {
     return text.length() > LONGEST_TOLD ? text.substring(0, LONGEST_TOLD) + "…" : text;
   }
 
-  /** Counts a thing, whose text is only made if it is told. */
+  /** Counts an example; its text is built only if it is shown. */
   public void add(Supplier<String> thing) {
     if (count++ < TOLD) {
       first.add(thing.get());
     }
   }
 
-  /** Says a sentence, if there is any such thing. */
+  /** Adds a note, unless there are no examples. */
   public void note(Consumer<String> notes, String what) {
     if (count > 0) {
       String more = count > TOLD ? " and " + (count - TOLD) + " more" : "";

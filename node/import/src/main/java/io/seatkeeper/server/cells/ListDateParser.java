@@ -40,7 +40,7 @@ public final class ListDateParser {
   private boolean hasDayFirst;
   private boolean hasMonthFirst;
 
-  /** Thrown for a cell that is no date, or two; the message is for who has written it. */
+  /** Thrown for an invalid or ambiguous date; the message is for the user. */
   public static final class NoDateException extends Exception {
     NoDateException(String cell, String why) {
       super(

@@ -56,7 +56,6 @@ public final class PlanColourLegend {
   private final Map<Integer, Meaning> meanings = new LinkedHashMap<>();
   private final SpreadsheetSeatPlan plan;
 
-  /** Reads lines that are a plan. */
   public PlanColourLegend(List<SheetRow> lines, CellFills fills) {
     this.fills = fills;
     SpreadsheetSeatPlan withKey = SpreadsheetSeatPlan.of(lines);
@@ -103,7 +102,7 @@ public final class PlanColourLegend {
     return new SheetRow(row.number(), cells);
   }
 
-  /** Where the texts end that explain a coloured cell; at the cell itself if it is no key. */
+  /** Returns the column after a coloured cell's legend text; its own column if it is no legend. */
   private int endOfKey(SheetRow row, int column) {
     String own = row.cell(column);
     int end = column + 1;
@@ -154,7 +153,6 @@ public final class PlanColourLegend {
     return plan;
   }
 
-  /** The colour of a seat's cell. */
   public int colourOf(SpreadsheetSeatPlan.Place place) {
     return fills.at(place.line(), place.column());
   }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SeatListColumnMapping {
   /**
-   * What headers mean that may mean something else, as far as no other column has that: a running
-   * number is no seat, and Rang is a row in French, but a part of the house in German.
+   * Possible meanings of ambiguous headers, used only if no other column has that meaning: a
+   * running number is no seat, and Rang is a row in French but a section in German.
    */
   private static final Map<String, List<Column>> UNSURE =
       Map.ofEntries(
@@ -44,12 +44,11 @@ public final class SeatListColumnMapping {
           Map.entry("nr", List.of(Column.SEAT)),
           Map.entry("numero", List.of(Column.SEAT)));
 
-  /** By column, where it stands; a section may have its name in several columns. */
+  /** Column indexes by meaning; a section's name may span several columns. */
   private final Map<Column, List<Integer>> columns;
 
   private final List<Column> all;
 
-  /** What a column can have. */
   public enum Column {
     SECTION(
         "section sections sec sect seatsection seatingsection seatblock parthouse block area"
@@ -71,7 +70,7 @@ public final class SeatListColumnMapping {
             + " preisgruppe preisklasse preiszone pk categorie categoria categoriadeprecio"
             + " categoriadiprezzo categorieprix categorieprezzo categoriaprecio categoriaprezzo"),
     PRICE("price preis eur euro prix tarif precio prezzo tariffa preco prijs cena pris"),
-    /** How many seats a row has, where it has one line. */
+    /** The number of seats, in a list with one line per row. */
     COUNT(
         "seatcount seatsperrow seatsrow"
             + " anzahlsitze anzahlplatze anzahlsitzplatze sitzanzahl platzanzahl"),
@@ -107,7 +106,7 @@ public final class SeatListColumnMapping {
       this.words = " " + words + " ";
     }
 
-    /** What the option {@code columns} calls it. */
+    /** Returns its name in the {@code columns} option. */
     public String word() {
       return word;
     }
@@ -171,7 +170,7 @@ public final class SeatListColumnMapping {
     return new SeatListColumnMapping(found);
   }
 
-  /** What a header certainly means; null for nothing. */
+  /** Returns a header's unambiguous meaning, or null. */
   public static @Nullable Column called(String header) {
     String word = ColumnHeaderNormalizer.plain(header);
     for (Column each : Column.values()) {
@@ -182,7 +181,7 @@ public final class SeatListColumnMapping {
     return null;
   }
 
-  /** What a header may mean where no other does, the most likely first. */
+  /** Returns an ambiguous header's possible meanings, the most likely first. */
   public static List<Column> maybe(String header) {
     return UNSURE.getOrDefault(ColumnHeaderNormalizer.plain(header), List.of());
   }
@@ -200,13 +199,13 @@ public final class SeatListColumnMapping {
     return has(Column.SEAT) || has(Column.COUNT) || (has(Column.FROM) && has(Column.TO));
   }
 
-  /** Where a column stands first; -1 for nowhere. */
+  /** Returns the first index of a column; -1 if it is absent. */
   public int at(Column column) {
     List<Integer> at = columns.get(column);
     return at == null ? -1 : at.getFirst();
   }
 
-  /** What a line has there; empty for nothing. */
+  /** Returns a row's text for a column; empty if there is none. */
   public String cell(SheetRow row, Column column) {
     List<Integer> at = columns.getOrDefault(column, List.of());
     if (at.isEmpty()) {
@@ -235,7 +234,7 @@ public final class SeatListColumnMapping {
     return all;
   }
 
-  /** What each column has, in the words of the option {@code columns}. */
+  /** Returns each column's meaning, as named in the {@code columns} option. */
   public List<String> words(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
     columns.forEach(

@@ -14,7 +14,6 @@ public final class SeatOrder {
 
   private static final int BETWEEN_BLOCKS = 2;
 
-  /** How a row is listed. */
   public enum Kind {
     /** Up or down, as in 1 2 3 4. */
     IN_LINE,
@@ -34,7 +33,6 @@ public final class SeatOrder {
   private final int[] numbered;
   private final int[] sorted;
 
-  /** A row whose seats have these names. */
   public SeatOrder(List<String> names) {
     this.names = names;
     String middle = names.isEmpty() ? "" : names.get(names.size() / 2);
@@ -61,7 +59,6 @@ public final class SeatOrder {
     return end;
   }
 
-  /** How it is listed. */
   public Kind kind() {
     int count = numbered.length;
     if (2 * count <= numbers.length) {
@@ -116,7 +113,7 @@ public final class SeatOrder {
   }
 
   /**
-   * How many seats would stand between two, if the row had all numbers.
+   * Returns the number of seats missing from the numbering between two seats.
    *
    * @param hasSides whether neighbours are two numbers apart
    */

@@ -39,7 +39,6 @@ public record SeatRangeCell(
   private static final Pattern RANGE =
       Pattern.compile("(\\d{1,6})\\s*(?:-|–|—|to|bis|à|au|a|al|hasta|\\.\\.)\\s*(\\d{1,6})");
 
-  /** Keeps its own lists. */
   public SeatRangeCell {
     names = List.copyOf(names);
     aisles = List.copyOf(aisles);
@@ -121,7 +120,6 @@ public record SeatRangeCell(
     return !isNumber(cell) && SeatRangeParser.isAisle(cell);
   }
 
-  /** Whether a text is nothing but digits. */
   public static boolean isNumber(String text) {
     for (int at = 0; at < text.length(); at++) {
       if (!Character.isDigit(text.charAt(at))) {

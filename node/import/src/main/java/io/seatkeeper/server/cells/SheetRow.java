@@ -23,7 +23,7 @@ public record SheetRow(int number, List<String> cells) {
     cells = List.copyOf(cells);
   }
 
-  /** What stands in a column; empty for nothing, and for a column below 0. */
+  /** Returns an empty string for a column out of range. */
   public String cell(int column) {
     return column < 0 || column >= cells.size() ? "" : cells.get(column);
   }
@@ -40,7 +40,7 @@ public record SheetRow(int number, List<String> cells) {
     return width() == 0;
   }
 
-  /** How many columns it has, down to the last one with a text. */
+  /** Returns the number of columns up to the last non-empty one. */
   public int width() {
     int width = cells.size();
     while (width > 0 && cells.get(width - 1).isEmpty()) {
@@ -61,7 +61,6 @@ public record SheetRow(int number, List<String> cells) {
     return false;
   }
 
-  /** How many of its cells have a text. */
   public long filled() {
     long filled = 0;
     for (String cell : cells) {

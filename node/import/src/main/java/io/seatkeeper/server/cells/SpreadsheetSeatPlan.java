@@ -47,7 +47,7 @@ public final class SpreadsheetSeatPlan {
           "schermo",
           "podium");
 
-  /** What stands between rows, and is no section. */
+  /** Labels between rows that do not name a section. */
   private static final Set<String> WAYS =
       Set.of(
           "aisle",
@@ -86,9 +86,9 @@ public final class SpreadsheetSeatPlan {
   private SpreadsheetSeatPlan() {}
 
   /**
-   * Whether lines are a plan: their numbers count on from cell to cell.
+   * Whether rows form a plan, in which numbers continue from cell to cell.
    *
-   * @param leastWidth how many columns tell it from a list
+   * @param leastWidth the minimum width that distinguishes a plan from a list
    */
   public static boolean isOne(List<SheetRow> lines, int leastWidth) {
     int numbered = 0;
@@ -108,7 +108,6 @@ public final class SpreadsheetSeatPlan {
         && !SymbolSeatPlan.hasNoNumbers(lines);
   }
 
-  /** Reads lines that are a plan. */
   public static SpreadsheetSeatPlan of(List<SheetRow> sheet) {
     SpreadsheetSeatPlan plan = new SpreadsheetSeatPlan();
     List<SpreadsheetSeatPlanRow> lines =
@@ -146,7 +145,6 @@ public final class SpreadsheetSeatPlan {
                 .anyMatch(cell -> !cell.isNumbered() && ROW.matcher(cell.text()).matches()));
   }
 
-  /** Whether a text can be a seat's number or a row's name. */
   static boolean isSeatOrRow(String text) {
     return Cell.of(0, text).isNumbered() || ROW.matcher(text).matches();
   }
@@ -170,7 +168,7 @@ public final class SpreadsheetSeatPlan {
         .orElse("");
   }
 
-  /** What the seats of a line begin with, as in A1, A2, A3. */
+  /** Returns the seats' common prefix, as in A1, A2, A3. */
   private static String lettersOf(SpreadsheetSeatPlanRow line) {
     return line.filled().get(line.filled().size() / 2).letters();
   }
@@ -274,12 +272,12 @@ public final class SpreadsheetSeatPlan {
     return unread;
   }
 
-  /** What stands above everything; empty for nothing. */
+  /** Returns the text above everything else; empty if there is none. */
   public String title() {
     return title;
   }
 
-  /** What the plan calls its stage; empty for none. */
+  /** Returns the stage's label; empty if there is none. */
   public String stage() {
     return stage;
   }

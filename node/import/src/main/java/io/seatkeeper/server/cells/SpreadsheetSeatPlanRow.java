@@ -113,7 +113,7 @@ record SpreadsheetSeatPlanRow(int number, List<SpreadsheetSeatPlanRow.Cell> fill
     return filled.stream().filter(Cell::isNumbered).toList();
   }
 
-  /** How often a number follows the one before it, as the seats of a row do. */
+  /** Counts the numbers that differ by 1 or 2 from the previous one, as a row's seats do. */
   int steps() {
     List<Cell> cells = numbered();
     return (int)

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * with them.
  */
 public final class WrongFileDetector {
-  /** So many bytes tell the kind. */
+  /** The length of the prefix that identifies a file type. */
   public static final int TELLING_BYTES = 2_048;
 
   private static final String TRACE =
@@ -56,12 +56,12 @@ public final class WrongFileDetector {
 
   private WrongFileDetector() {}
 
-  /** The same as {@link #told} where only a table will do. */
+  /** Like {@link #told}, but also rejects JSON. */
   public static @Nullable String toldOfTable(byte[] bytes) {
     return JSON.beginning().matcher(beginning(bytes)).lookingAt() ? JSON.told() : told(bytes);
   }
 
-  /** What to tell who has brought a file with this beginning; null for none of these kinds. */
+  /** Returns advice for the user about a recognised file type; null for any other. */
   public static @Nullable String told(byte[] bytes) {
     String beginning = beginning(bytes);
     for (Kind kind : KINDS) {

@@ -13,12 +13,15 @@ public final class BenchmarkVenue {
 
   private BenchmarkVenue() {}
 
-  /** A small house in Seats.io's format: twelve rows, and about fifty people on the floor. */
+  /** Returns a drawing in Seats.io's format: twelve rows and about fifty standing places. */
   public static byte[] small() {
     return drawing("Small house", SMALL_PLACES);
   }
 
-  /** A house in Seats.io's format with so many places at least; a tenth of them is on the floor. */
+  /**
+   * Returns a drawing in Seats.io's format with at least that many places, a tenth of them
+   * standing.
+   */
   public static byte[] drawing(String name, int places) {
     int floor = Math.max(1, places / 10);
     int rows = Math.max(1, Math.ceilDiv(places - floor, SEATS_A_ROW));

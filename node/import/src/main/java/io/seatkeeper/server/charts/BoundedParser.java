@@ -11,10 +11,10 @@ import java.io.IOException;
  * keeps each object's names until the next object starts at the same depth.
  */
 final class BoundedParser extends JsonParserDelegate {
-  /** How much the names may take together, in characters: room for 100,000 short ones. */
+  /** The limit on all names together, in characters: enough for 100,000 short ones. */
   static final int MAX_NAMES = 2_000_000;
 
-  /** What a name takes besides its characters. */
+  /** The overhead of one name, in characters. */
   private static final int NAME_ITSELF = 16;
 
   private final int[] names;

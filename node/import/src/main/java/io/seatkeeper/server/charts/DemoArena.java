@@ -356,7 +356,7 @@ public final class DemoArena {
         });
   }
 
-  /** Where a row's seat with a number from 0 stands. */
+  /** Maps a seat's index in its row, from 0, to its position. */
   @FunctionalInterface
   private interface SeatPlace {
     Position of(int seat);

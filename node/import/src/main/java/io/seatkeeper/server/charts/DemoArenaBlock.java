@@ -7,7 +7,7 @@ import io.seatkeeper.server.charts.Drawing.Position;
  * a given depth from the edge of the floor.
  */
 sealed interface DemoArenaBlock {
-  /** How long the row at a depth is, aisles included. */
+  /** Includes the aisles. */
   double rowLength(double depth);
 
   /** The point so far along a row from the row's middle, negative to the left. */

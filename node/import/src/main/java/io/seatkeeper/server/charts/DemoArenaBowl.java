@@ -12,10 +12,10 @@ final class DemoArenaBowl {
   /** Half the width of the floor. */
   static final double HALF_WIDTH = 560;
 
-  /** How long a block of the straight sides is. */
+  /** The length of a block on the straight sides. */
   static final double SIDE_BLOCK = 162.5;
 
-  /** Where the sides end and the corners begin. */
+  /** The y coordinate at which the sides end and the corners begin. */
   static final double SIDE_END = 580;
 
   /** The radius of the corners of the floor. */

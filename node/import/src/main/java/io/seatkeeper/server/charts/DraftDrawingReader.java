@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Reads a draft drawing, tolerating problems that would only prevent selling from it. */
 public final class DraftDrawingReader {
-  /** How many bytes a draft may have, unpacked. */
+  /** The limit on a draft's uncompressed size. */
   public static final int MAX_BYTES = 32 << 20;
 
   private DraftDrawingReader() {}
@@ -22,7 +22,6 @@ public final class DraftDrawingReader {
    * @param faults what makes it no drawing in Seatkeeper's own format; empty for a draft
    */
   public record Draft(String name, long places, List<ImportError> faults) {
-    /** Keeps its own list. */
     public Draft {
       faults = List.copyOf(faults);
     }

@@ -96,7 +96,7 @@ record Drawing(
 
     String label();
 
-    /** What people read instead of the label; empty for the same. */
+    /** Returns the label shown to buyers; empty if it is the same. */
     String displayed();
 
     Given given();
@@ -105,12 +105,11 @@ record Drawing(
   /**
    * A seat in a row, or a chair.
    *
-   * @param within the place of its row or table: a place for each seat would take most of the
-   *     memory
-   * @param order where it stands in the list there
-   * @param id tells it from a seat with the same label; empty where labels alone do
-   * @param companion whether it is for who comes along with somebody in a wheelchair
-   * @param restrictedView whether something stands in the way of the eye
+   * @param within the location of its row or table in the input: one string per seat would take
+   *     most of the memory
+   * @param order its index there
+   * @param id distinguishes seats with the same label; empty if labels suffice
+   * @param companion whether it is for a wheelchair user's companion
    */
   record Seat(
       String within,
@@ -150,7 +149,7 @@ record Drawing(
           Given.NOTHING);
     }
 
-    /** What a seat of a list stands within; its order is that of its line. */
+    /** The location prefix of a seat from a list, whose order is its line number. */
     static final String OF_LIST = "line ";
 
     @Override
@@ -158,17 +157,14 @@ record Drawing(
       return within.equals(OF_LIST) ? within + order : within + ".seats[" + order + "]";
     }
 
-    /** The same seat at another place on the map. */
     Seat at(Position other) {
       return with(label, categoryKey, other);
     }
 
-    /** The same seat under another label. */
     Seat called(String other) {
       return with(other, categoryKey, at);
     }
 
-    /** The same seat in another category. */
     Seat in(String category) {
       return with(label, category, at);
     }
@@ -260,7 +256,7 @@ record Drawing(
   }
 
   /**
-   * Where something stands and how far it reaches.
+   * An element's centre and outline.
    *
    * @param corners a polygon, or empty for a point
    */

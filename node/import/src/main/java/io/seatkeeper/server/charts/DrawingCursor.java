@@ -17,34 +17,33 @@ import java.util.Map;
  * <p>A callback is positioned on a value and may read it; a value that it does not read is skipped.
  */
 final class DrawingCursor {
-  /** A callback that may read. */
   @FunctionalInterface
   interface Reader {
     void read() throws IOException;
   }
 
-  /** A callback for one field, standing on its value. */
+  /** A callback for one field, positioned on its value. */
   @FunctionalInterface
   interface FieldReader {
     void read(String name) throws IOException;
   }
 
-  /** Thrown when a drawing holds more than is read; the message is for who has sent it. */
+  /** Thrown when a drawing exceeds a limit; the message is for the user. */
   static final class TooManyException extends IOException {
     TooManyException(String limit) {
       super("The drawing exceeds the maximum of " + limit + ": split the venue.");
     }
   }
 
-  /**
-   * How many characters a name may have: more than any key, and few enough to be told in faults.
-   */
+  /** Longer than any key, and short enough to quote in errors. */
   static final int LONGEST_NAME = 5_000;
 
-  /** How many characters all its names may have, each counted once. */
+  /** The limit on the total length of all distinct names. */
   static final int MAX_CHARACTERS = 32_000_000;
 
-  /** How many corners rectangles and ellipses may have, of which a drawing says only the size. */
+  /**
+   * The limit on corners generated for rectangles and ellipses, which a drawing gives only by size.
+   */
   static final int MAX_CORNERS = 1_000_000;
 
   /** Names of categories, and numbers of seats, stand in thousands of places. */
@@ -59,16 +58,13 @@ final class DrawingCursor {
   private int characters;
   private int corners;
 
-  /**
-   * @param mostObjects how many objects there may be for sale
-   */
   DrawingCursor(JsonParser parser, ImportErrors errors, int mostObjects) {
     this.parser = parser;
     this.errors = errors;
     this.mostObjects = mostObjects;
   }
 
-  /** Counts objects for sale: what has too many is not read to its end. */
+  /** Counts sellable objects, so that an oversized drawing is not read to its end. */
   void countObjects(int more) throws TooManyException {
     objects += more;
     if (objects > mostObjects) {
@@ -84,7 +80,6 @@ final class DrawingCursor {
     }
   }
 
-  /** Reads the fields of the object it stands on. */
   void object(FieldReader reader) throws IOException {
     if (!standsOn(JsonToken.START_OBJECT, "an object")) {
       return;
@@ -97,7 +92,6 @@ final class DrawingCursor {
     }
   }
 
-  /** Reads the elements of the array it stands on. */
   void array(Reader reader) throws IOException {
     if (!standsOn(JsonToken.START_ARRAY, "a list")) {
       return;
@@ -125,7 +119,7 @@ final class DrawingCursor {
     return false;
   }
 
-  /** The name or number it stands on as text; empty for null. */
+  /** Returns the current string or number as text; empty for null. */
   String text() throws IOException {
     String text = anyText();
     if (text.length() <= LONGEST_NAME) {
@@ -137,13 +131,13 @@ final class DrawingCursor {
     return kept(text.substring(0, LONGEST_NAME));
   }
 
-  /** The same for what may be long, and of which only the beginning counts. */
+  /** Like {@link #text}, but truncates a long value without an error. */
   String beginning() throws IOException {
     String text = anyText();
     return kept(text.substring(0, Math.min(text.length(), DrawingImporter.LONGEST_LABEL + 1)));
   }
 
-  /** The same text, kept once where it stands in many places. */
+  /** Deduplicates a string and counts it towards the limit. */
   private String kept(String text) throws TooManyException {
     String known = shared.get(text);
     if (known != null) {
@@ -171,7 +165,7 @@ final class DrawingCursor {
     };
   }
 
-  /** No other encoding takes half a character, so two labels could become one. */
+  /** Other encodings cannot represent a lone surrogate, so two labels could become one. */
   private String whole(String text) {
     if (hasHalf(text)) {
       fault(
@@ -192,7 +186,7 @@ final class DrawingCursor {
     return false;
   }
 
-  /** The number it stands on; {@code NaN} for anything else. */
+  /** Returns {@code NaN} if the current value is not a number. */
   double number() throws IOException {
     return switch (parser.currentToken()) {
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
@@ -200,7 +194,7 @@ final class DrawingCursor {
     };
   }
 
-  /** The truth value it stands on; false for null. */
+  /** Returns false for null. */
   boolean flag() {
     return switch (parser.currentToken()) {
       case VALUE_TRUE -> true;
@@ -216,22 +210,19 @@ final class DrawingCursor {
     return parser.currentToken() == JsonToken.VALUE_TRUE;
   }
 
-  /** Whether it stands on null. */
   boolean isNull() {
     return parser.currentToken() == JsonToken.VALUE_NULL;
   }
 
-  /** Whether it stands on a list. */
   boolean isArray() {
     return parser.currentToken() == JsonToken.START_ARRAY;
   }
 
-  /** Whether it stands on an object. */
   boolean isObject() {
     return parser.currentToken() == JsonToken.START_OBJECT;
   }
 
-  /** The object with x and y that it stands on; unknown for anything else. */
+  /** Reads an object with x and y; unknown for anything else. */
   Position position() throws IOException {
     if (!isObject()) {
       return Position.UNKNOWN;
@@ -248,21 +239,21 @@ final class DrawingCursor {
     return new Position(at[0], at[1]);
   }
 
-  /** The list of an x and a y that it stands on; unknown for anything else. */
+  /** Reads an array of x and y; unknown for anything else. */
   Position pair() throws IOException {
     List<Double> pair = new ArrayList<>();
     array(() -> pair.add(number()));
     return pair.size() == 2 ? new Position(pair.get(0), pair.get(1)) : Position.UNKNOWN;
   }
 
-  /** Skips the value it stands on, and says how many characters that has. */
+  /** Skips the current value and returns its length in characters. */
   long skip() throws IOException {
     long start = parser.currentTokenLocation().getCharOffset();
     parser.skipChildren();
     return parser.currentLocation().getCharOffset() - start;
   }
 
-  /** Where it stands, such as {@code subChart.rows[0].seats[1]}. */
+  /** Returns the current JSON path, such as {@code subChart.rows[0].seats[1]}. */
   String place() {
     StringBuilder place = new StringBuilder();
     JsonStreamContext context = parser.getParsingContext();
@@ -286,7 +277,6 @@ final class DrawingCursor {
     }
   }
 
-  /** Reports a fault of the value it stands on. */
   void fault(ImportError.Code code, String message) {
     errors.add(place(), "", code, message);
   }

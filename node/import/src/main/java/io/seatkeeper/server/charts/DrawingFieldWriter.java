@@ -6,7 +6,6 @@ import java.io.IOException;
 
 /** Writes the fields of Seatkeeper's own format, omitting those that carry no information. */
 final class DrawingFieldWriter {
-  /** A callback that writes what stands inside. */
   @FunctionalInterface
   interface Content {
     void write() throws IOException;
@@ -35,7 +34,7 @@ final class DrawingFieldWriter {
     json.writeEndArray();
   }
 
-  /** A text that may be empty. */
+  /** Writes the field even if the text is empty. */
   void needed(String name, String text) throws IOException {
     json.writeStringField(name, text);
   }

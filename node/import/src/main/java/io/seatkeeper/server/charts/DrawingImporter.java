@@ -34,28 +34,25 @@ import org.jspecify.annotations.Nullable;
  * <p>Errors are collected, not thrown. The limits below bound time and memory for any input.
  */
 public final class DrawingImporter {
-  /** How many bytes a drawing may have: what 200,000 seats need with all that editors write. */
+  /** Enough for 200,000 seats with everything that editors write. */
   public static final int MAX_BYTES = UploadLimits.MAX_DRAWING_BYTES;
 
-  /** How many objects a drawing may have. */
   public static final int MAX_OBJECTS = 200_000;
 
-  /** How many faults are listed. */
+  /** The limit on listed errors. */
   public static final int MAX_FAULTS = 1_000;
 
-  /** How far from the origin something may be drawn, in drawing units. */
+  /** The maximum distance from the origin along each axis, in drawing units. */
   public static final double FARTHEST_COORDINATE = 1_000_000;
 
-  /** How many people an area may hold. */
   public static final int LARGEST_AREA = 1_000_000;
 
-  /** How many characters a category's key may have: what a request for prices can carry. */
+  /** The longest category key that a request for prices can carry. */
   static final int LONGEST_KEY = FieldLimits.MAX_CHARACTERS;
 
-  /** How many characters a label may have. */
   public static final int LONGEST_LABEL = 200;
 
-  /** How many list elements are read: objects, and what they stand in. */
+  /** The limit on array elements: objects and their containers. */
   static final int MAX_ELEMENTS = 500_000;
 
   private static final int DEEPEST = 64;
@@ -88,14 +85,12 @@ public final class DrawingImporter {
 
   private DrawingImporter() {}
 
-  /** Where a drawing comes from: it may be read more than once, from the beginning. */
+  /** A drawing's bytes, which may be read from the beginning more than once. */
   @FunctionalInterface
   public interface Source {
-    /** Its bytes. */
     InputStream open() throws IOException;
   }
 
-  /** Reads a drawing, with its displayed labels. */
   public static ImportResult read(byte[] bytes) {
     return read(() -> new ByteArrayInputStream(bytes), SeatEngine.NEWEST_BEHAVIOUR);
   }
@@ -122,7 +117,7 @@ public final class DrawingImporter {
     }
   }
 
-  /** What a file that is no JSON is instead; null when that is not known. */
+  /** Returns advice about a file that is not JSON; null if its type is unknown. */
   private static @Nullable String otherKind(Source source) {
     try (InputStream file = source.open()) {
       return WrongFileDetector.told(file.readNBytes(WrongFileDetector.TELLING_BYTES));
@@ -131,7 +126,7 @@ public final class DrawingImporter {
     }
   }
 
-  /** Has the only hold on the drawing, and lets it go when it has placed everything. */
+  /** The assembler has the only reference to the drawing, and drops it after positioning. */
   private static @Nullable VenueAssembler assembler(
       Source source, ImportErrors errors, int behaviour) throws IOException {
     Drawing drawing = readDrawing(source, errors);
@@ -230,7 +225,6 @@ public final class DrawingImporter {
     return format;
   }
 
-  /** What to say of JSON that cannot be read. */
   static ImportError faultOf(IOException e) {
     return switch (e) {
       case BoundedStream.TooLongException _ ->

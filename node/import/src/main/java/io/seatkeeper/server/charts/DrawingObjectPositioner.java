@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * reported and skipped.
  */
 final class DrawingObjectPositioner {
-  /** What Seats.io calls a thing that nobody has labelled. */
+  /** Seats.io's placeholder for a missing label. */
   private static final String UNLABELLED = "?";
 
   private static final int CATEGORIES_TOLD = 5;
@@ -42,12 +42,12 @@ final class DrawingObjectPositioner {
     this.errors = errors;
   }
 
-  /** How many objects have been named, placed or not. */
+  /** Includes objects that could not be positioned. */
   int named() {
     return named.size();
   }
 
-  /** Says how many seats are called otherwise than in the drawing. */
+  /** Notes how many seats were renamed because of duplicate labels. */
   void noteRepeated() {
     if (!repeated.isEmpty()) {
       errors.note(
@@ -229,7 +229,6 @@ final class DrawingObjectPositioner {
     return sound ? placed : null;
   }
 
-  /** What tables, booths and areas have in common. */
   private record Thing(
       String place,
       String label,
@@ -278,7 +277,7 @@ final class DrawingObjectPositioner {
     return isSound(thing, what, label) ? unique(thing, label) : "";
   }
 
-  /** What people read instead of the label; empty for the same. */
+  /** Returns the label shown to buyers; empty if it is the same. */
   private String displayed(Labelled thing, String what, Part part, Group group) {
     if (!thing.given().displayed().isEmpty()) {
       String given = thing.given().displayed();

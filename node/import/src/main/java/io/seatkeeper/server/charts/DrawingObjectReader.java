@@ -19,7 +19,7 @@ import java.util.List;
  * so all fields are buffered until the object ends.
  */
 final class DrawingObjectReader {
-  /** How many characters of JSON the drawing table may keep with a thing. */
+  /** The limit on the JSON that the chart editor may store with an element, in characters. */
   static final int LONGEST_PLAN = 20_000;
 
   /** A letter's height is this part of a text's: so much of a decoration the map fills with it. */

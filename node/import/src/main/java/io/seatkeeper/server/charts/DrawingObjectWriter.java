@@ -23,7 +23,7 @@ final class DrawingObjectWriter {
   /** More people do not sit at one table: it was an area that one buyer takes. */
   private static final int MAX_CHAIRS = 40;
 
-  /** How far chairs stand from the middle of a table without an outline, in drawing units. */
+  /** The chairs' distance from the centre of a table without an outline, in drawing units. */
   private static final double ARM = 20;
 
   private final Venue venue;
@@ -197,7 +197,7 @@ final class DrawingObjectWriter {
         });
   }
 
-  /** Writes how far a thing reaches: its size, where that makes the very same corners. */
+  /** Writes a width and height if they yield exactly the same corners, otherwise the corners. */
   private void outline(Outline outline, Position at, boolean maySize) throws IOException {
     List<Outline.Point> corners = outline.points();
     double width = size(corners.stream().mapToInt(Outline.Point::x).toArray());

@@ -60,8 +60,8 @@ final class FloorContent {
   }
 
   /**
-   * Where people sit best: before the middle of the stage, and not in the first row, from where
-   * they look up. Null without a stage.
+   * Returns a point in front of the stage's centre, behind the first row, from which the audience
+   * looks up. Null without a stage.
    */
   @Nullable Position bestPlace() {
     Position audience = new Position((left + right) / 2, (upper + lower) / 2);

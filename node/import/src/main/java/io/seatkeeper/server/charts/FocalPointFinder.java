@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * distance, in whole tenths.
  */
 final class FocalPointFinder {
-  /** How exactly people set a point, in drawing units; the first that explains all is taken. */
+  /** Candidate precisions, in drawing units; the first that matches all distances is used. */
   private static final double[] STEPS = {1, 0.5, 0.1, 0.05, 0.01, 0.001};
 
   private static final int ROUNDS = 8;

@@ -27,7 +27,6 @@ final class GeometryFields {
     this.cursor = cursor;
   }
 
-  /** Reads a field; others are left. */
   void field(String field) throws IOException {
     switch (field) {
       case "x" -> x = cursor.number();
@@ -55,7 +54,7 @@ final class GeometryFields {
     return Double.isFinite(degrees) && degrees % 360 != 0;
   }
 
-  /** A point of the thing, measured from where it stands, when the thing has been turned. */
+  /** Rotates a point that is relative to the element's position. */
   Position turned(Position point) {
     if (!isTurned()) {
       return point;
@@ -67,8 +66,8 @@ final class GeometryFields {
   }
 
   /**
-   * How far the thing reaches, measured from where it stands. Its middle is where it stands, or
-   * that of its outline if it stands outside of that.
+   * Returns the outline relative to the element's position. Its centre is that position, or the
+   * outline's own centre if the position lies outside.
    */
   Shape around() throws IOException {
     List<Position> corners = corners();
@@ -83,7 +82,7 @@ final class GeometryFields {
     return new Shape(inside ? Position.ORIGIN : ShapeReader.middle(corners), corners);
   }
 
-  /** The same where the floor's own origin is what counts. */
+  /** Returns the outline relative to the floor's origin. */
   Shape drawn() throws IOException {
     List<Position> corners = corners().stream().map(corner -> corner.plus(at())).toList();
     return new Shape(corners.isEmpty() ? at() : ShapeReader.middle(corners), corners);

@@ -20,12 +20,12 @@ final class ImportErrors {
     }
   }
 
-  /** Says something that keeps nobody from selling: one sentence a kind. */
+  /** Adds a remark that does not prevent the import: one sentence per kind. */
   void note(String sentence) {
     notes.add(sentence);
   }
 
-  /** Asks what would make a fault go away: one thing at a time. */
+  /** Sets the question whose answer would resolve an error. Only the first is kept. */
   void ask(SeatListImportQuestion asked) {
     question = question == null ? asked : question;
   }
@@ -34,7 +34,6 @@ final class ImportErrors {
     return question;
   }
 
-  /** What was said besides faults. */
   List<String> notes() {
     return notes;
   }

@@ -24,7 +24,6 @@ public sealed interface ImportResult {
       Map<String, String> prices,
       ChartDetails details)
       implements ImportResult {
-    /** Keeps its own list. */
     public Imported {
       notes = List.copyOf(notes);
     }
@@ -39,7 +38,6 @@ public sealed interface ImportResult {
    */
   record Refused(List<ImportError> faults, @Nullable SeatListImportQuestion question)
       implements ImportResult {
-    /** Keeps its own list. */
     public Refused {
       faults = List.copyOf(faults);
     }

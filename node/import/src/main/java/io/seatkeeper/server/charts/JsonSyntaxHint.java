@@ -8,7 +8,7 @@ import java.util.Map;
  * programmers.
  */
 final class JsonSyntaxHint {
-  /** By what the library says, the first that fits. */
+  /** Hints by a fragment of the library's message; the first match wins. */
   private static final List<Map.Entry<String, String>> TOLD =
       List.of(
           Map.entry("end-of-input", "It ends too early: a part of the file is missing"),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a drawing in Seatkeeper's own format, which {@code drawing.schema.json} describes. */
 final class NativeDrawingReader {
-  /** What tells the format apart; its value is the format's version. */
+  /** The field that identifies the format and holds its version. */
   static final String VERSION_FIELD = "seatkeeperDrawing";
 
   static final int VERSION = 1;
@@ -54,7 +54,6 @@ final class NativeDrawingReader {
     return new Drawing(name, categories, zones, joinSections(floors));
   }
 
-  /** Whether what was read says that it is of the version that is read here. */
   boolean knowsVersion() {
     return knowsVersion;
   }
@@ -143,7 +142,7 @@ final class NativeDrawingReader {
     return new Floor(place, focus, content.parts(), content.scenery());
   }
 
-  /** The point it stands on; null for none, and for one that was reported. */
+  /** Returns null for a missing point, and for an invalid one, which is reported. */
   private @Nullable Position focus() throws IOException {
     if (cursor.isNull()) {
       return null;
@@ -171,7 +170,7 @@ final class NativeDrawingReader {
     }
   }
 
-  /** Things that name the same section are one: what one of them says of it holds for all. */
+  /** Elements that name the same section share its properties. */
   private static List<Floor> joinSections(List<Floor> floors) {
     Map<String, Part> known = new HashMap<>();
     for (Floor floor : floors) {

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * <p>All floors keep their positions on the venue's single map, and the venue's units.
  */
 public final class NativeDrawingWriter {
-  /** What the map knows a stage by. */
+  /** The labels by which the seat map recognises a stage. */
   private static final Pattern STAGE =
       Pattern.compile("stage|bühne|scène|escenario|podium|screen", Pattern.CASE_INSENSITIVE);
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class PretixApiResponse {
   private PretixApiResponse() {}
 
-  /** The plan's own JSON, or null when there is no plan in the answer, which is sound JSON. */
+  /** Returns the plan's JSON, or null if there is none. The response must be valid JSON. */
   static @Nullable RereadableJson plan(RereadableJson answer) throws IOException {
     try (JsonParser parser = DrawingImporter.parser(answer.open())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
@@ -75,7 +75,7 @@ final class PretixApiResponse {
     }
   }
 
-  /** What a JSON string says, up to its end; it stands behind the first quote. */
+  /** Decodes a JSON string, starting after its opening quote. */
   private static final class Quoted extends FilterReader {
     private static final String ESCAPED = "bfnrt";
     private static final String MEANT = "\b\f\n\r\t";

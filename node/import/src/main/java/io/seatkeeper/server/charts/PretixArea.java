@@ -17,7 +17,7 @@ record PretixArea(
     String place, String text, String color, Shape shape, double capacity, String category) {
   private static final String UNNAMED = "Standing";
 
-  /** Reads one, and tells of the fields that it does not know. */
+  /** Reads an area, and reports unknown fields. */
   static PretixArea read(DrawingCursor cursor, Consumer<String> unread) throws IOException {
     var read =
         new Object() {

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * as pretix displays them; areas are decoration unless they have a capacity.
  */
 final class PretixReader {
-  /** What pretix and its editor write for themselves. */
+  /** Fields that pretix and its editor write for their own use. */
   private static final Set<String> OF_THE_EDITOR =
       Set.of(
           "size",

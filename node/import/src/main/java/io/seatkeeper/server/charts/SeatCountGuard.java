@@ -35,9 +35,9 @@ final class SeatCountGuard implements RowInspector {
   }
 
   /**
-   * Looks at the next line.
+   * Counts a row.
    *
-   * @throws RowCollector.TooMuchException when there are more places than a house has
+   * @throws RowCollector.TooMuchException if there are more places than a venue may have
    */
   @Override
   public void count(SheetRow row) throws RowCollector.TooMuchException {

@@ -25,7 +25,7 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
   record Group(String name, String shown) {
     static final Group NONE = new Group("", "");
 
-    /** What the labels of a row's seats, or a table's chairs, have in common. */
+    /** Derives the group from the labels of a row's seats or a table's chairs. */
     static Group of(Section section, List<VenueObject> seats) {
       String name = shared(section.label(), seats.stream().map(VenueObject::label).toList());
       String shown =
@@ -37,7 +37,7 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
           : new Group(name, shown.equals(name) || name.isEmpty() ? "" : shown);
     }
 
-    /** What stands between the section and the last dash before the seats differ. */
+    /** Returns the text between the section and the last dash before the labels differ. */
     private static String shared(String section, List<String> labels) {
       String first = labels.getFirst();
       int start = section.isEmpty() ? 0 : section.length() + 1;
@@ -87,7 +87,7 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
         : new SeatLabelParts(named, "", made ? "" : object.label(), read);
   }
 
-  /** What follows the section and the row in a label; the whole label where it has others. */
+  /** Returns the label without its section and row; the whole label if they do not match. */
   private static String rest(String label, String section, String group) {
     String before = joined(section, group);
     return isIn(before, label)

@@ -21,7 +21,7 @@ public final class SeatLabelRowSplitter {
   private @Nullable Map<Integer, KnownRows> rows;
 
   /**
-   * What neighbours tell of a section's rows.
+   * A section's rows, inferred from adjacent seats.
    *
    * @param beginnings of their seats' labels, the dash after the row included
    * @param dashes how many each beginning has; 0 where they differ
@@ -40,17 +40,16 @@ public final class SeatLabelRowSplitter {
     this.venue = venue;
   }
 
-  /** The label of an object that people read. */
   public static String label(VenueObject object) {
     return object.displayedLabel().isEmpty() ? object.label() : object.displayedLabel();
   }
 
-  /** What people call a section; empty for none. */
+  /** Returns the name shown to buyers; empty if there is none. */
   public static String label(Section section) {
     return section.displayedLabel().isEmpty() ? section.label() : section.displayedLabel();
   }
 
-  /** What people call a seat's row; empty where there is none. */
+  /** Returns the row name shown to buyers; empty if there is none. */
   public String rowOf(int seat) {
     VenueObject object = venue.object(seat);
     if (object.kind() != ObjectKind.SEAT) {
@@ -65,7 +64,7 @@ public final class SeatLabelRowSplitter {
     return end > start ? label.substring(start, end) : "";
   }
 
-  /** Where the dash after the row is in the labels of a run; -1 for none. */
+  /** Returns the index of the dash after the row in a run's labels; -1 if there is none. */
   int end(int run) {
     return hasNeighbours(run) ? endBySeats(run) : endByOtherRows(venue.drawn(venue.runStart(run)));
   }
@@ -90,8 +89,8 @@ public final class SeatLabelRowSplitter {
   }
 
   /**
-   * A seat alone may be in another part of its row, which tells; else the section's rows do, when
-   * the names of all have as many dashes.
+   * For a lone seat, uses another part of its row, or else the section's rows if all their names
+   * have equally many dashes.
    */
   private int endByOtherRows(VenueObject seat) {
     String label = label(seat);
@@ -131,7 +130,7 @@ public final class SeatLabelRowSplitter {
     return row.chars().filter(letter -> letter == '-').count();
   }
 
-  /** Where the dash of a number is, from 1; the last one where there are fewer. */
+  /** Returns the index of the nth dash, from 1, or of the last if there are fewer. */
   private static int dash(String label, int number) {
     int at = label.indexOf('-');
     for (int dash = 1; dash < number && label.indexOf('-', at + 1) >= 0; dash++) {

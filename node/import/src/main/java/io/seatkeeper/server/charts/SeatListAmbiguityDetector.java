@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SeatListAmbiguityDetector {
   private static final int TELLING_LINES = 1_000;
 
-  /** No house has more. */
+  /** No venue has more. */
   private static final int MAX_CATEGORIES = 12;
 
   private static final int LEAST_PRICE = 5;
@@ -38,11 +38,10 @@ final class SeatListAmbiguityDetector {
   private final List<SheetRow> lines;
 
   /**
-   * Something that may be meant in several ways.
+   * Columns that can be read in several ways.
    *
-   * @param proposal the columns as they most likely are
-   * @param message what is not clear
-   * @param guess what it is taken for when nobody is asked
+   * @param proposal the most likely mapping
+   * @param guess describes the reading that is used if the user is not asked
    */
   record Doubt(
       Code code,
@@ -62,17 +61,12 @@ final class SeatListAmbiguityDetector {
     }
   }
 
-  /**
-   * A list.
-   *
-   * @param lines those below the header
-   */
   SeatListAmbiguityDetector(SheetRow header, List<SheetRow> lines) {
     this.header = header;
     this.lines = lines;
   }
 
-  /** The first doubt; null when everything is clear. */
+  /** Returns the first ambiguity, or null. */
   @Nullable Doubt in(SeatListColumnMapping columns) {
     Doubt doubt = rowOrSection(columns);
     doubt = doubt == null ? twoColumns(columns) : doubt;
@@ -85,7 +79,7 @@ final class SeatListAmbiguityDetector {
     return "column " + (column + 1) + " (" + header.cell(column) + ")";
   }
 
-  /** Rang is a row in French, and a part of the house in German. */
+  /** Rang is a row in French, and a section in German. */
   private @Nullable Doubt rowOrSection(SeatListColumnMapping columns) {
     int row = columns.at(Column.ROW);
     boolean isSure =
@@ -107,7 +101,7 @@ final class SeatListAmbiguityDetector {
         "It was read as the row.");
   }
 
-  /** Two columns that are called the same, and have not the same. */
+  /** Finds two columns with the same meaning and different values. */
   private @Nullable Doubt twoColumns(SeatListColumnMapping columns) {
     List<String> words = columns.words(header.width());
     for (int column = 0; column < header.width(); column++) {
@@ -151,7 +145,7 @@ final class SeatListAmbiguityDetector {
                     && !sheetRow.cell(one).equals(sheetRow.cell(other)));
   }
 
-  /** Seats that are there twice may be in sections, which a column with a strange name has. */
+  /** Duplicate seats may be in different sections, named in an unrecognised column. */
   private @Nullable Doubt missingSection(SeatListColumnMapping columns) {
     boolean hasHeadings =
         lines.stream().limit(TELLING_LINES).anyMatch(sheetRow -> sheetRow.filled() == 1);
@@ -201,7 +195,7 @@ final class SeatListAmbiguityDetector {
     return true;
   }
 
-  /** Where every row has one line with a number, that may be how many seats it has. */
+  /** If every row has one line with a number, that may be its seat count. */
   private @Nullable Doubt nameOrCount(SeatListColumnMapping columns) {
     if (!columns.has(Column.SEAT) || columns.has(Column.X)) {
       return null;

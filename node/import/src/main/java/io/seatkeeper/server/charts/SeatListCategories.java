@@ -33,7 +33,10 @@ final class SeatListCategories {
   /** By category, each spelling of a price that a line has. */
   private final Map<String, Set<String>> prices = new LinkedHashMap<>();
 
-  /** That of a line. Without categories each price is one, and without prices each section. */
+  /**
+   * Returns a line's category. Without categories each price is one, and without prices each
+   * section.
+   */
   String of(SeatListColumnMapping columns, SheetRow headers, SheetRow row, String section) {
     String named = columns.cell(row, Column.CATEGORY);
     String price = columns.cell(row, Column.PRICE);
@@ -56,14 +59,13 @@ final class SeatListCategories {
     return key;
   }
 
-  /** That of the seats of a plan's section that have no colour. */
+  /** Returns the category of a section's uncoloured seats. */
   String ofSection(String section) {
     String key = section.isEmpty() ? ONLY_CATEGORY : section;
     add(key, key, "");
     return key;
   }
 
-  /** Takes that of a plan's colour. */
   void addColour(int colour, PlanColourLegend.Meaning meaning) {
     add(meaning.name(), meaning.name(), "#" + HexFormat.of().toHexDigits(colour).substring(2));
     costs(meaning.name(), meaning.price());
@@ -101,7 +103,7 @@ final class SeatListCategories {
     return written.stream().map(CellPrice::amount).distinct().limit(2).count() == 1;
   }
 
-  /** Says what the categories of a list were made of, and which have several prices. */
+  /** Notes how the categories were derived, and which have several prices. */
   void tell(SeatListColumnMapping columns, ImportErrors errors) {
     if (!columns.has(Column.CATEGORY) && drawn.size() > 1) {
       errors.note(

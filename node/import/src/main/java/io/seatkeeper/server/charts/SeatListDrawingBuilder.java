@@ -35,10 +35,9 @@ final class SeatListDrawingBuilder {
   private final SeatListCategories categories;
   private final @Nullable Position stage;
 
-  /** Null where the list says where everything stands. */
+  /** Null if the list has positions. */
   private final @Nullable SeatOrderResolver resolver;
 
-  /** A part of the house. */
   static final class Section {
     final Map<String, ImportedSeatRow> rows = new TreeMap<>(SeatListAutoLayout.AS_COUNTED);
     final List<Area> areas = new ArrayList<>();
@@ -68,7 +67,7 @@ final class SeatListDrawingBuilder {
   }
 
   /**
-   * A house whose list says where everything stands.
+   * Creates a builder for a list with positions.
    *
    * @param sections by name, as the list has them
    * @param stage null where the list has none
@@ -78,7 +77,7 @@ final class SeatListDrawingBuilder {
     return new SeatListDrawingBuilder(sections, categories, null, stage);
   }
 
-  /** A house of which only the names are known. */
+  /** Creates a builder for a list with only names. */
   static SeatListDrawingBuilder laid(
       Map<String, Section> sections, SeatListCategories categories, SeatOrderResolver resolver) {
     return new SeatListDrawingBuilder(
@@ -148,7 +147,7 @@ final class SeatListDrawingBuilder {
         name, "", Shape.around(middle, new Position(across, ROW_CENTIMETRES / 2)));
   }
 
-  /** From the grid of the layout to centimetres, unless the house is then too large to be drawn. */
+  /** Converts the layout's grid to centimetres, unless the venue would be too large to draw. */
   private UnaryOperator<Position> stretch(Map<String, Position> corners) {
     double across = SEAT_CENTIMETRES / SeatListAutoLayout.PITCH;
     double down = ROW_CENTIMETRES / SeatListAutoLayout.PITCH;

@@ -28,7 +28,7 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
 
   static final String OPTION = "columns";
 
-  /** Where a sheet's headers are among its lines; -1 for nowhere. */
+  /** Returns the index of the header row; -1 if there is none. */
   static int find(List<SheetRow> lines) {
     for (int line = 0; line < Math.min(WITHIN, lines.size()); line++) {
       if (SeatListColumnMapping.of(lines.get(line)) != null) {
@@ -145,7 +145,7 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
         sample);
   }
 
-  /** The line with headers that nobody knows: words alone, with numbers below them. */
+  /** Finds unrecognised headers: a row of words with numbers below it; -1 if there is none. */
   private static int likely(List<SheetRow> lines) {
     int width = lines.stream().limit(WITHIN).mapToInt(SheetRow::width).max().orElse(0);
     for (int line = 0; line < Math.min(WITHIN, lines.size() - 1); line++) {

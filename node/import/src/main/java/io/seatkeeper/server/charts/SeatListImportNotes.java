@@ -20,7 +20,7 @@ import java.util.Set;
 final class SeatListImportNotes {
   private static final int COLUMNS_TOLD = 30;
 
-  /** What lists say of seats that are not for sale. */
+  /** Words that mark a seat as not for sale. */
   private static final Set<String> TAKEN =
       Set.of(
           ("sold booked reserved blocked hidden unavailable killed verkauft reserviert gesperrt"
@@ -69,7 +69,7 @@ final class SeatListImportNotes {
     leftOut.add(() -> named(row, String.join(" ", row.cells()).strip()));
   }
 
-  /** Looks at the cells of a line with seats that nobody reads. */
+  /** Counts the values in a seat row's unmapped columns. */
   void look(SheetRow row) {
     for (int column = 0; column < row.cells().size(); column++) {
       if (column != venues
@@ -92,7 +92,7 @@ final class SeatListImportNotes {
     return unread.computeIfAbsent(name, _ -> new LinkedHashMap<>());
   }
 
-  /** Looks at what was made of a cell. */
+  /** Records a seat cell that is unusual or was interpreted from words. */
   void read(SheetRow row, String cell, SeatRangeCell seats) {
     if (seats.isStrange()) {
       strange.add(() -> named(row, cell));
@@ -133,7 +133,7 @@ final class SeatListImportNotes {
     }
   }
 
-  /** What became of the marks in a column that nobody reads. */
+  /** Describes the seat markings found in an unmapped column. */
   private static String marks(String name, Map<String, Integer> texts) {
     StringBuilder said = new StringBuilder();
     String small = name.toLowerCase(Locale.ROOT);

@@ -26,27 +26,25 @@ public record SeatListImportOptions(
     boolean asks,
     @Nullable Order order,
     String venue) {
-  /** A list that speaks for itself. */
+  /** Infers everything from the list. */
   public static final SeatListImportOptions NONE =
       new SeatListImportOptions("", "", List.of(), false);
 
   /** All sheets together, each one a section of its name. */
   public static final String ALL_SHEETS = "*";
 
-  /** All venues of a list as one house. */
+  /** Reads all venues of a list as one. */
   public static final String ALL_VENUES = "*";
 
-  /** The words for what a column can have. */
   public static final List<String> COLUMNS = Stream.of(Column.values()).map(Column::word).toList();
 
-  /** In which order the seats of a row stand. */
   public enum Order {
     LISTED,
     COUNTED,
     /** Odd numbers to the left from the middle, even ones to the right. */
     SIDES;
 
-    /** What the option calls it. */
+    /** Returns its name in the {@code order} option. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -57,7 +55,6 @@ public record SeatListImportOptions(
     this(encoding, sheet, columns, asks, null, "");
   }
 
-  /** Keeps its own list. */
   public SeatListImportOptions {
     columns = List.copyOf(columns);
   }

@@ -34,12 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class SeatListImporter {
   private SeatListImporter() {}
 
-  /** Whether a list can be in an encoding of this name. */
   public static boolean isEncoding(String name) {
     return EncodingDetector.isKnown(name);
   }
 
-  /** Reads a list, with all its marks. */
   public static ImportResult read(DrawingImporter.Source source, SeatListImportOptions options) {
     return read(source, options, SeatEngine.NEWEST_BEHAVIOUR);
   }
@@ -79,7 +77,7 @@ public final class SeatListImporter {
     }
   }
 
-  /** What is kept of a list: its lines take as much memory as the house that is made of them. */
+  /** Omits the list's rows, which take as much memory as the venue built from them. */
   private record Drawn(VenueAssembler assembler, ListSample sample, Map<String, String> prices) {}
 
   /** Null, with a fault, where it is not clear what the list says. */

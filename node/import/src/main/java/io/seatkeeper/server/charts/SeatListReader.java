@@ -30,11 +30,11 @@ final class SeatListReader {
       Set.of("", "0", "no", "nein", "non", "false", "falsch", "faux", "falso", "n", "-");
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
 
-  /** Where ranges stand, of which spreadsheets make dates. */
+  /** Columns with ranges, which spreadsheets turn into dates. */
   private static final Set<Column> NUMBERED =
       Set.of(Column.ROW, Column.SEAT, Column.FROM, Column.TO, Column.COUNT, Column.AISLE);
 
-  /** How programs write that there is nothing. */
+  /** Placeholders that programs write for an empty value. */
   private static final Set<String> NOTHING_THERE = Set.of("nan", "n/a", "null", "none", "-");
 
   private static final Pattern NAMED = Pattern.compile("[\\p{L}\\p{N}]");
@@ -72,9 +72,9 @@ final class SeatListReader {
   }
 
   /**
-   * The drawing, as far as the lines have no faults.
+   * Returns the drawing of the valid rows.
    *
-   * @throws RowCollector.TooMuchException when there are more places than a house has
+   * @throws RowCollector.TooMuchException if there are more places than a venue may have
    */
   Drawing read(SeatListImportOptions options, ListSample sample)
       throws RowCollector.TooMuchException {
@@ -135,10 +135,9 @@ final class SeatListReader {
   }
 
   /**
-   * Takes what a line has. Of cells that were merged only the first has a text: the others have
-   * that of the line above.
+   * Reads one row. Only the first of merged cells has a text, so empty cells inherit from above.
    *
-   * @return the line that tells this for the next
+   * @return the row that the next one inherits from
    */
   private SheetRow take(SeatListColumnMapping columns, SheetRow sheetRow, SheetRow above)
       throws RowCollector.TooMuchException {
@@ -216,7 +215,6 @@ final class SeatListReader {
     requirePlaces(places, sheetRow);
   }
 
-  /** Refuses a list that has so many places up to a line. */
   static void requirePlaces(int places, SheetRow sheetRow) throws RowCollector.TooMuchException {
     if (places > DrawingImporter.MAX_OBJECTS) {
       throw new RowCollector.TooMuchException(

@@ -66,7 +66,6 @@ final class SeatListSectionAssigner {
     return isHeading;
   }
 
-  /** The section of a seat. */
   String section(SheetRow sheetRow, SeatListColumnMapping columns) {
     if (columns.has(Column.SECTION)) {
       String name = columns.cell(sheetRow, Column.SECTION);
@@ -91,7 +90,6 @@ final class SeatListSectionAssigner {
     return taken.stream().filter(sheetRow -> !sections.contains(textOf(sheetRow))).toList();
   }
 
-  /** Tells which sections were found. */
   void note(ImportErrors errors) {
     if (!sections.isEmpty()) {
       errors.note(

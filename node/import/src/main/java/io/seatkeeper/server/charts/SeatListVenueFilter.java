@@ -76,7 +76,7 @@ final class SeatListVenueFilter {
     return lines;
   }
 
-  /** Where the venues stand; -1 for nowhere. */
+  /** Returns the index of the venue column; -1 if there is none. */
   static int column(SheetRow headers) {
     return IntStream.range(0, headers.width())
         .filter(column -> HEADERS.contains(ColumnHeaderNormalizer.plain(headers.cell(column))))

@@ -108,7 +108,7 @@ final class SeatOrderResolver {
   }
 
   /**
-   * Says what was made of the rows.
+   * Reports how the rows were ordered.
    *
    * @param asks whether an unclear order is a fault
    */

@@ -10,7 +10,6 @@ import java.util.List;
 
 /** Writes a drawing in Seats.io's format, in call order, with lengths to one decimal place. */
 final class SeatsioDrawingWriter {
-  /** A callback that writes what stands inside. */
   @FunctionalInterface
   interface Content {
     void write();

@@ -114,7 +114,7 @@ final class SeatsioReader {
     return new DrawnZone(place, read.key, read.label, read.focalPoint);
   }
 
-  /** What a sub-chart holds: a floor's, or that of a section. */
+  /** The content of a floor or a section. */
   private static final class SubChart {
     @Nullable Position focalPoint;
     String floorName = "";
@@ -153,7 +153,7 @@ final class SeatsioReader {
     return floor;
   }
 
-  /** What stands outside all sections that are drawn, though its rows may name one. */
+  /** Creates a part outside all drawn sections, though its rows may name one. */
   private static Part undrawn(
       String place,
       String section,
@@ -323,7 +323,6 @@ final class SeatsioReader {
     return seat;
   }
 
-  /** What tables, booths and areas have in common. */
   private final class Thing {
     private final String place = cursor.place();
     private final ShapeReader shape = new ShapeReader(cursor);

@@ -96,7 +96,6 @@ final class ShapeReader {
         });
   }
 
-  /** The shape that the fields make. */
   Shape shape() throws IOException {
     if (points.size() >= 3) {
       List<Position> corners =

@@ -29,9 +29,9 @@ final class SpreadsheetSeatPlanReader {
   }
 
   /**
-   * The drawing of lines that are a plan.
+   * Converts a plan to a drawing.
    *
-   * @throws RowCollector.TooMuchException when there are more places than a house has
+   * @throws RowCollector.TooMuchException if there are more places than a venue may have
    */
   static Drawing read(
       List<SheetRow> lines, CellFills fills, SeatListCategories categories, ImportErrors errors)

@@ -25,7 +25,7 @@ final class UnsupportedChartFeatureFilter {
     this.keepsViews = VersionedFeature.RESTRICTED_VIEW.isIn(behaviour);
   }
 
-  /** What buyers read instead of a label, empty for the label. */
+  /** Returns the label shown to buyers; empty to show the label itself. */
   String displayed(String label, String displayed) {
     boolean other = !displayed.isEmpty() && !displayed.equals(label);
     lostDisplayed |= other && !keepsDisplayed;
@@ -47,7 +47,6 @@ final class UnsupportedChartFeatureFilter {
     return keepsViews ? drawn : List.of();
   }
 
-  /** Says what was left out. */
   void note(ImportErrors errors) {
     if (lostDisplayed) {
       errors.note(

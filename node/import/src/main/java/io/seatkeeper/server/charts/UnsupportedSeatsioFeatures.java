@@ -59,7 +59,7 @@ final class UnsupportedSeatsioFeatures {
     this.cursor = cursor;
   }
 
-  /** Looks at a field of a place that nobody has read. */
+  /** Records a place's unrecognised field. */
   void ofPlace(String field) {
     if (cursor.isTrue() && !OF_THE_EDITOR.contains(field)) {
       count(marks, field);
@@ -162,7 +162,7 @@ final class UnsupportedSeatsioFeatures {
     return parent.isEmpty() || label.isEmpty() ? parent + label : parent + "-" + label;
   }
 
-  /** Looks at a field of a floor or a section that nobody has read. */
+  /** Records an unrecognised field of a floor or section. */
   void ofChart(String field) throws IOException {
     if (field.equals("backgroundImage")) {
       background();

@@ -38,7 +38,7 @@ final class VenueAssembler {
       Pattern.compile("#[0-9a-fA-F]{3,8}|[a-zA-Z]{1,30}|rgba?\\([0-9., %]{1,40}\\)");
   private static final int MAX_DECORATIONS = 10_000;
 
-  /** How far below each other floors stand on the map, in tenths. */
+  /** The vertical gap between floors on the map, in tenths of a drawing unit. */
   static final int FLOOR_GAP = 400;
 
   private static final int MAX_FLOORS = 40;
@@ -94,7 +94,7 @@ final class VenueAssembler {
     return drawing.details();
   }
 
-  /** What is for sale, by floors; null when the drawing has faults. */
+  /** Returns the sellable objects by floor; null if the drawing has errors. */
   private @Nullable List<List<PlacedPart>> place() {
     DrawingObjectPositioner placer = new DrawingObjectPositioner(categories, errors);
     List<List<PlacedPart>> floors = new ArrayList<>();
@@ -299,9 +299,7 @@ final class VenueAssembler {
     return venue.build();
   }
 
-  /**
-   * What the objects of one part share: their section, focal point and floor's place on the map.
-   */
+  /** The section, focal point and floor offset shared by the objects of one part. */
   private record Spot(int section, Position focalPoint, int down) {}
 
   private void add(VenueBuilder venue, PlacedPart part, Spot spot) {

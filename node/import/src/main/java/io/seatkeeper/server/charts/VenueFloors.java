@@ -51,7 +51,7 @@ final class VenueFloors {
     return floors;
   }
 
-  /** What the best seats of a zone are nearest to; null for what those of the floor are. */
+  /** Returns null if the zone uses its floor's focal point. */
   @Nullable Position focusOfZone(String key) {
     return zones.get(key);
   }

@@ -40,7 +40,6 @@ public final class VenueJson {
 
   private VenueJson() {}
 
-  /** The document, in UTF-8. */
   public static byte[] write(Venue venue) {
     return write(venue, 0);
   }

@@ -8,7 +8,6 @@ import java.io.InputStream;
 public class BoundedStream extends FilterInputStream {
   private long left;
 
-  /** Thrown when there is more. */
   public static final class TooLongException extends IOException {
     TooLongException() {
       super("the stream exceeds its size limit");

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The text of a cell as people see it. */
 final class CellText {
-  /** How programs keep Excel from making a number or a date of a text. */
+  /** The wrapper that keeps Excel from converting a text to a number or date. */
   private static final Pattern FORMULA = Pattern.compile("^=\"(.*)\"$");
 
   /** Control characters, colours of a terminal, and signs without width. */
@@ -28,7 +28,7 @@ final class CellText {
 
   private CellText() {}
 
-  /** A cell as people see it: they see no spaces that never break, and no line's end. */
+  /** Normalises a cell to its visible text, without non-breaking spaces or line breaks. */
   static String trimmed(String cell) {
     if (isPlain(cell)) {
       return cell;
@@ -74,7 +74,7 @@ final class CellText {
     return true;
   }
 
-  /** Letters and digits as East Asian keyboards write them, as everybody else does. */
+  /** Converts the full-width letters and digits of East Asian keyboards to ASCII. */
   private static String narrow(String cell) {
     StringBuilder text = new StringBuilder(cell.length());
     cell.chars()

@@ -26,10 +26,10 @@ final class DelimitedTextReader {
   private static final String TOLD = "sep=";
   private static final char[] SEPARATORS = {';', '\t', ',', '|'};
 
-  /** So many lines tell which character separates their cells. */
+  /** The number of lines used to detect the separator. */
   private static final int TELLING_LINES = 50;
 
-  /** Room for all lines of a large house, which are one when a quotation mark is not closed. */
+  /** Enough for all lines of a large venue, which an unclosed quote turns into one record. */
   private static final int LONGEST_RECORD = 8 << 20;
 
   private static final int PIECE_CHARACTERS = 8 * 1024;
@@ -37,9 +37,9 @@ final class DelimitedTextReader {
   private DelimitedTextReader() {}
 
   /**
-   * The lines of a table.
+   * Reads a table.
    *
-   * @throws RowCollector.TooMuchException when it has more than a house needs
+   * @throws RowCollector.TooMuchException if it is larger than any venue needs
    */
   static TableFile read(byte[] bytes, String encoding, Function<String, RowInspector> watches)
       throws IOException {
@@ -167,13 +167,15 @@ final class DelimitedTextReader {
         .ofCsvRecord(text);
   }
 
-  /** The encoding that the bytes show; null for one of a byte a character, which shows nothing. */
+  /**
+   * Returns null if the bytes are not valid Unicode; other encodings do not identify themselves.
+   */
   private static @Nullable Charset shown(byte[] bytes) {
     Charset charset = EncodingDetector.unicodeOf(bytes);
     return isIn(charset, bytes) ? charset : null;
   }
 
-  /** Looks piece by piece: the text of a long list would take twice its memory once more. */
+  /** Decodes in chunks: a long list's text would take twice its size in additional memory. */
   private static boolean isIn(Charset charset, byte[] bytes) {
     CharsetDecoder decoder = charset.newDecoder();
     ByteBuffer left = ByteBuffer.wrap(bytes);
@@ -185,7 +187,7 @@ final class DelimitedTextReader {
     return !result.isError();
   }
 
-  /** Excel reads and writes a first line that says it. */
+  /** Excel reads and writes a first line that declares the separator. */
   private static boolean isTold(String text) {
     return text.regionMatches(true, 0, TOLD, 0, TOLD.length()) && text.length() > TOLD.length();
   }
@@ -196,7 +198,9 @@ final class DelimitedTextReader {
     return SeatListColumnMapping.of(new SheetRow(0, cells)) != null;
   }
 
-  /** What divides headers, or else the most lines into as many cells as the line before has. */
+  /**
+   * Prefers a character that separates headers, then the one with the most consistent cell counts.
+   */
   private static char separator(String text) {
     if (isTold(text)) {
       return text.charAt(TOLD.length());

@@ -29,7 +29,7 @@ final class OdsReader {
   private static final String EXTENSION =
       "urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0";
 
-  /** What has texts that are in no cell, or beside it. */
+  /** Elements whose text is not a cell's content. */
   private static final Set<String> BESIDE =
       Set.of("tracked-changes", "shapes", "annotation", "frame", "custom-shape", "forms");
 
@@ -50,10 +50,10 @@ final class OdsReader {
   }
 
   /**
-   * The sheets that people see and that have any lines.
+   * Returns the visible, non-empty sheets.
    *
-   * @throws IOException when it is damaged, or has a password
-   * @throws RowCollector.TooMuchException when it has more than a house needs
+   * @throws IOException if the workbook is damaged or has a password
+   * @throws RowCollector.TooMuchException if it is larger than any venue needs
    */
   static List<NamedSheet> sheets(
       InputStream content, Function<String, RowInspector> watches, RowCollector collector)
@@ -67,7 +67,7 @@ final class OdsReader {
     }
   }
 
-  /** What ended the stream, if that was one of our limits: XML hides it in faults of its own. */
+  /** Unwraps an exceeded limit, which the XML parser hides in its own exceptions. */
   private static IOException refusal(Exception fault) {
     for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
       if (cause instanceof RowCollector.TooMuchException
@@ -190,7 +190,7 @@ final class OdsReader {
     return cells;
   }
 
-  /** What a workbook of Excel has in the same cell. */
+  /** Returns the text that the same cell has in an Excel workbook. */
   private String cell(String element, CellHead head) throws XMLStreamException {
     String known =
         switch (head.type()) {
@@ -207,7 +207,7 @@ final class OdsReader {
     return shown.startsWith("0") && PADDED.matcher(shown).matches() ? shown : known;
   }
 
-  /** What stands in the element of a cell, looked through once: a list has a million of them. */
+  /** A cell's attributes, scanned once: a list has a million cells. */
   private record CellHead(
       String repeated, String type, String value, String truth, boolean isError) {
     private static CellHead of(XMLStreamReader xml) {
@@ -235,7 +235,7 @@ final class OdsReader {
     }
   }
 
-  /** Of a text that no cell can have the beginning is enough, which is refused like any other. */
+  /** Truncates an oversized text: its beginning is enough to reject it. */
   private void append(StringBuilder text) {
     int room = CellText.LONGEST_CELL - text.length();
     if (room > 0) {

@@ -9,7 +9,7 @@ import java.util.Map;
  * can expand to millions of rows, and one cell far to the right makes a row very wide.
  */
 public final class RowCollector {
-  /** Of the largest house. */
+  /** The size of the largest venue. */
   private static final int MAX_PLACES = 200_000;
 
   /** A line for each place, with room for titles, headers and sums. */
@@ -24,10 +24,10 @@ public final class RowCollector {
   /** Names of sections and rows stand in thousands of lines. */
   private static final int MAX_TEXTS = 50_000;
 
-  /** What texts may take that stand in one line each: room for four such columns of a house. */
+  /** The memory limit for distinct texts: enough for four columns of unique values. */
   static final int MAX_TEXT_BYTES = 64 << 20;
 
-  /** What a text takes besides its characters, about. */
+  /** The approximate overhead of one string, in bytes. */
   private static final int TEXT_ITSELF = 40;
 
   private final Map<String, String> texts = new HashMap<>();
@@ -36,7 +36,7 @@ public final class RowCollector {
   private long cells;
   private long looks;
 
-  /** Thrown when a list has more than a house needs; the message is for who has sent it. */
+  /** Thrown when a list is larger than any venue needs; the message is for the user. */
   public static final class TooMuchException extends IOException {
     public TooMuchException(String message) {
       super(message);
@@ -57,7 +57,7 @@ public final class RowCollector {
   }
 
   /**
-   * Refuses a list that has too much.
+   * Rejects a list with too many lines or cells.
    *
    * @param number the last line that was counted
    */
@@ -80,7 +80,6 @@ public final class RowCollector {
     }
   }
 
-  /** Refuses a line that goes too far to the right. */
   void requireColumn(long number, long column) throws TooMuchException {
     if (column > MAX_COLUMNS) {
       throw new TooMuchException(
@@ -104,9 +103,9 @@ public final class RowCollector {
   }
 
   /**
-   * The same text, kept once where many lines have it.
+   * Deduplicates a text.
    *
-   * @throws TooMuchException when there are more others than a house needs
+   * @throws RowCollector.TooMuchException if the distinct texts exceed the memory limit
    */
   String text(String text) throws TooMuchException {
     String known = texts.get(text);

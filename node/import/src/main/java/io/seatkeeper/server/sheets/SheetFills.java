@@ -11,7 +11,7 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 public final class SheetFills {
   private SheetFills() {}
 
-  /** Those of a sheet of a workbook that has been read; none where they are damaged. */
+  /** Returns the fills of a sheet in a workbook that has been read; none if they are damaged. */
   public static CellFills of(byte[] workbook, String sheet) {
     CellFills fills = new CellFills();
     try (ZipFile book =

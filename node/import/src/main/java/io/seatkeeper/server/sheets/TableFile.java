@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  *     word as it reads then; none where nothing was guessed
  */
 public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, String> guessed) {
-  /** What the list of the largest house needs twice over. */
+  /** Twice the size of the largest venue's list. */
   public static final int MAX_BYTES = 32 << 20;
 
   /** Of a workbook with its pictures. */
   static final int MAX_UNPACKED_BYTES = 256 << 20;
 
-  /** Thrown for a file that is no table; the message is for who has sent it. */
+  /** Thrown for a file that is not a table; the message is for the user. */
   public static final class UnreadableException extends IOException {
     private final int line;
 
@@ -37,7 +37,6 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     }
   }
 
-  /** The bytes of a file. */
   public static byte[] bytes(InputStream file) throws IOException {
     try (BoundedStream stream = new BoundedStream(file, MAX_BYTES)) {
       return stream.readAllBytes();
@@ -49,8 +48,8 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
   /**
    * Reads a file.
    *
-   * @param encoding that of a text; empty for what it shows
-   * @param watches who looks at the lines of a sheet with a name
+   * @param encoding the encoding of a text file; empty to detect it
+   * @param watches provides the inspector for a sheet, by name
    */
   public static TableFile read(
       byte[] bytes, String encoding, Function<String, RowInspector> watches)
@@ -86,7 +85,7 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
             + " MiB uncompressed including pictures: keep only the seats in it.");
   }
 
-  /** What to tell of an encoding that was guessed; null where none was. */
+  /** Returns a note about the guessed encoding; null if none was guessed. */
   public @Nullable String encodingNote() {
     if (guessed.isEmpty()) {
       return null;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the tables of a workbook that a spreadsheet has saved. */
 final class WorkbookReader {
-  /** What stands in place of a formula's result that cannot be. */
+  /** The text of a cell whose formula failed. */
   static final String ERROR = "#ERROR!";
 
   /** Days, months or years in a cell's format, outside of quoted text. */
@@ -67,10 +67,10 @@ final class WorkbookReader {
   }
 
   /**
-   * The lines of each sheet that people see and that has any.
+   * Returns the visible, non-empty sheets.
    *
-   * @throws IOException when it is damaged, or no table
-   * @throws RowCollector.TooMuchException when it has more than a house needs
+   * @throws IOException if the file is damaged or not a workbook
+   * @throws RowCollector.TooMuchException if it is larger than any venue needs
    */
   static List<NamedSheet> sheets(byte[] bytes, Function<String, RowInspector> watches)
       throws IOException {

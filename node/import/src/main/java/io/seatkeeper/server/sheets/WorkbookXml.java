@@ -18,14 +18,14 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 final class WorkbookXml {
   private WorkbookXml() {}
 
-  /** Is told of each element when it begins. */
+  /** Called at the start of each element. */
   @FunctionalInterface
   interface Visitor {
-    /** Looks at one; {@code path} has the names of all that have begun, its own last. */
+    /** The path has the names of all open elements, this one last. */
     void visit(List<String> path, XMLStreamReader element);
   }
 
-  /** A reader that fetches nothing from elsewhere. */
+  /** Creates a reader without DTDs and external entities. */
   static XMLStreamReader reader(InputStream file) throws XMLStreamException {
     XMLInputFactory factory = new InputFactoryImpl();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -72,7 +72,6 @@ final class WorkbookXml {
     return "";
   }
 
-  /** An attribute that counts. */
   static int number(XMLStreamReader element, String name, int otherwise) {
     String value = attribute(element, name);
     return SeatRangeCell.isNumber(value) && value.length() < 10

@@ -44,7 +44,7 @@ final class AcknowledgedBookings {
   private final Map<HeldObjectRef, Map<String, Integer>> booked = new LinkedHashMap<>();
   private final Set<HeldObjectRef> touched = new LinkedHashSet<>();
 
-  /** Takes note of an answer that is not repeated. */
+  /** Records the bookings that a response adds or removes. Not for repeated responses. */
   void note(Request request, ApplyResult applied, ShardView view, List<String> faults) {
     if (request.command() instanceof BookObjects book
         && applied.outcome() instanceof ObjectsBooked done) {
@@ -81,7 +81,6 @@ final class AcknowledgedBookings {
     }
   }
 
-  /** An event is gone, and with it all that was booked there. */
   void forget(int event) {
     booked.keySet().removeIf(place -> place.event() == event);
   }
@@ -123,7 +122,7 @@ final class AcknowledgedBookings {
     }
   }
 
-  /** What an order that is booked has, and one that is not any more had. */
+  /** Adds ({@code sign} 1) or removes ({@code sign} -1) the bookings of an order's lines. */
   private void noteOrder(OrderCommand command, int sign, ShardView view) {
     OrderView order = view.order(command.event(), command.order());
     for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
@@ -221,7 +220,7 @@ final class AcknowledgedBookings {
     }
   }
 
-  /** Adds to {@code faults} where the latest notes are not what is there. */
+  /** Compares only the objects recorded since the last call. */
   void compareTouched(ShardView view, List<String> faults) {
     for (HeldObjectRef place : touched) {
       EventView event = view.event(place.event());
@@ -274,7 +273,6 @@ final class AcknowledgedBookings {
     }
   }
 
-  /** Takes the notes about some events away, and gives them. */
   Map<HeldObjectRef, Map<String, Integer>> take(Set<Integer> events) {
     Map<HeldObjectRef, Map<String, Integer>> taken = new LinkedHashMap<>(booked);
     taken.keySet().removeIf(place -> !events.contains(place.event()));

@@ -53,7 +53,7 @@ final class AtomicityInvariant {
     }
   }
 
-  /** Where the changes begin that the request made itself. */
+  /** Returns the index of the first change that the request caused, rather than the clock. */
   static int firstOwn(ApplyResult applied) {
     int at = 0;
     while (at < applied.changes().size() && isOfTime(applied.changes().get(at))) {
@@ -62,12 +62,12 @@ final class AtomicityInvariant {
     return at;
   }
 
-  /** Whether a request stops a group or lets it go on, which may end tokens and their orders. */
+  /** Freezing or unfreezing a group may expire tokens and their orders. */
   private static boolean isOfGroup(Request request) {
     return request.command() instanceof GroupCommand;
   }
 
-  /** Whether a draw was closed, which a command may do that opens a sale or a waiting room. */
+  /** A command that opens a sale or a waiting room may also close a draw. */
   private static boolean isDraw(Change change) {
     return change instanceof EventChanged fact && fact.fact() == Change.EventFact.DRAW_CLOSED;
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the placement group and the hold token that a command refers to. */
 record CommandTargets(Map<Integer, ShadowEventState> events) {
-  /** The group that a command is about: empty for none, null when that is not to be seen. */
+  /** Returns the command's group: empty if it has none, null if that cannot be determined. */
   @Nullable String groupOf(Command command, ShardView view) {
     if (!VersionedFeature.MOVING.isIn(view.behaviourVersion())) {
       return "";

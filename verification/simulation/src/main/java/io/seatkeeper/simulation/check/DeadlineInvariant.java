@@ -52,7 +52,6 @@ final class DeadlineInvariant {
   /** No deadline is before this time. */
   private long first = Long.MAX_VALUE;
 
-  /** An open order. */
   record PayBy(long token, String group, String order) {}
 
   /**
@@ -72,7 +71,7 @@ final class DeadlineInvariant {
         && event.fact() == Change.EventFact.WAITING_LIST_ENTRY;
   }
 
-  /** What time ends, it may end. */
+  /** Checks that a hold did not expire before its deadline. */
   void checkExpiry(ObjectChanged change, long logMillis, List<String> faults) {
     if (change.reason() != Reason.EXPIRED || first == Long.MAX_VALUE) {
       return;
@@ -88,7 +87,7 @@ final class DeadlineInvariant {
     }
   }
 
-  /** An order that time ends was to end. */
+  /** Checks that an order expires only when some order is past its deadline. */
   void checkExpiry(OrderChanged change, long logMillis, List<String> faults) {
     if (change.state() == OrderState.EXPIRED
         && orders.values().stream().noneMatch(deadline -> deadline <= logMillis)) {
@@ -96,7 +95,7 @@ final class DeadlineInvariant {
     }
   }
 
-  /** Forgets what has passed, and gives the tokens among it. */
+  /** Removes the deadlines that have passed, and returns the expired tokens. */
   Set<Long> pass(long logMillis) {
     if (first > logMillis) {
       return Set.of();
@@ -122,7 +121,10 @@ final class DeadlineInvariant {
     return passed;
   }
 
-  /** Takes note of an answer that is not repeated; checks it against earlier ones. */
+  /**
+   * Records a response's deadlines and checks them against earlier ones. Not for repeated
+   * responses.
+   */
   void note(
       Request request,
       ApplyResult applied,
@@ -165,7 +167,9 @@ final class DeadlineInvariant {
     }
   }
 
-  /** A shard knows who was let in from a waiting room. */
+  /**
+   * Registers a token that the shard knows without a hold request, such as an admitted visitor's.
+   */
   void learn(TokenView token) {
     tokens.putIfAbsent(token.token(), token.deadlineLogMillis());
     first = Math.min(first, token.deadlineLogMillis());
@@ -181,7 +185,7 @@ final class DeadlineInvariant {
     ended.add(token.token());
   }
 
-  /** A waiting room has given more time: no more than asked for, and none to an ended token. */
+  /** A waiting room may add at most the requested time, and none to an ended token. */
   void addTime(TokenView token, long millis, List<String> faults) {
     Long known = tokens.get(token.token());
     long deadline = token.deadlineLogMillis();
@@ -230,12 +234,12 @@ final class DeadlineInvariant {
     first = Math.min(first, deadline);
   }
 
-  /** How much longer a token lives; 0 when it does not. */
+  /** Returns 0 for an expired or unknown token. */
   long remaining(long token, long logMillis) {
     return Math.max(0, tokens.getOrDefault(token, 0L) - logMillis);
   }
 
-  /** Takes the open orders of a group away, each with the time it has left. */
+  /** Removes a group's open orders, and returns each with its remaining time. */
   Map<PayBy, Long> takeOrders(String group, long logMillis) {
     Map<PayBy, Long> taken = new LinkedHashMap<>();
     orders.forEach(
@@ -248,7 +252,7 @@ final class DeadlineInvariant {
     return taken;
   }
 
-  /** Lets a token live for at least so long from now. */
+  /** Moves a token's deadline to at least {@code remaining} milliseconds from now. */
   void giveToken(long token, long remaining, long logMillis) {
     tokens.merge(token, logMillis + remaining, Math::max);
     first = Math.min(first, logMillis + remaining);
@@ -308,7 +312,7 @@ final class DeadlineInvariant {
     ended.add(token.token());
   }
 
-  /** Lets open orders go on with the time they had left. */
+  /** Resumes open orders with their remaining time. */
   void giveOrders(Map<PayBy, Long> given, long logMillis) {
     given.forEach((order, remaining) -> put(order, logMillis + remaining));
   }

@@ -30,7 +30,7 @@ final class FrozenGroupTracker {
   private final PurchaseLimitInvariant limitInvariant;
   private final Map<String, Stopped> stopped = new LinkedHashMap<>();
 
-  /** Groups that are active elsewhere and still stopped here. */
+  /** Groups that are active on another shard and still frozen here. */
   private final Set<String> left = new HashSet<>();
 
   private @Nullable MovedGroupCheckerState arriving;
@@ -44,17 +44,16 @@ final class FrozenGroupTracker {
     this.limitInvariant = limitInvariant;
   }
 
-  /** The groups that are stopped. */
   Set<String> groups() {
     return stopped.keySet();
   }
 
-  /** The next step brings a group from elsewhere. */
+  /** Announces that the next step activates a group from another shard. */
   void expect(MovedGroupCheckerState checkerState) {
     arriving = checkerState;
   }
 
-  /** After what time ended, and before a request's own changes: lets a group go on. */
+  /** Called after expiries and before the request's own changes. */
   void before(ApplyResult applied, ShardView view, List<String> faults) {
     long logMillis = view.logMillis();
     if (applied.outcome() instanceof GroupUnfrozen unfrozen) {
@@ -74,7 +73,7 @@ final class FrozenGroupTracker {
     }
   }
 
-  /** After a request's own changes: stops a group. */
+  /** Called after the request's own changes. */
   void after(Request request, ApplyResult applied, Set<Integer> eventsOfGroup, long logMillis) {
     if (applied.outcome() instanceof GroupFrozen frozen
         && request.command() instanceof FreezeGroup
@@ -86,7 +85,6 @@ final class FrozenGroupTracker {
     }
   }
 
-  /** Takes a stopped group away. */
   Stopped take(String group) {
     Stopped taken = stopped.remove(group);
     if (taken == null) {
@@ -125,7 +123,7 @@ final class FrozenGroupTracker {
     deadlineInvariant.giveOrders(group.orders(), logMillis);
   }
 
-  /** The group that a command stops or lets go on; null when it is none of that kind. */
+  /** Returns the group that a request freezes or unfreezes; null for any other request. */
   static @Nullable String groupOf(Request request) {
     return switch (request.command()) {
       case FreezeGroup freeze -> freeze.group();

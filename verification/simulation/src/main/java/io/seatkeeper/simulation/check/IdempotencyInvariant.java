@@ -26,25 +26,24 @@ import org.jspecify.annotations.Nullable;
  * returns the same response throughout the idempotency window.
  */
 final class IdempotencyInvariant {
-  /** By the time they were given. */
+  /** Oldest first. */
   private final Map<Identity, Answer> answers = new LinkedHashMap<>();
 
   /**
-   * Answers that may be remembered here or not, since a group has come or gone: which group took
-   * them along, or what a full memory forgot, is not known. The next one that leaves may take them.
+   * Responses that may or may not be cached here since a move: their group, or whether a full cache
+   * evicted them, is unknown. They may leave with the next group.
    */
   private final Map<Identity, Answer> unsure = new LinkedHashMap<>();
 
   private final Predicate<String> isFrozen;
   private boolean movedEver;
 
-  /** Whether an answer given here must survive the arrival of a copy that is about no group. */
+  /** Whether a local response must survive the arrival of a copy that belongs to no group. */
   private boolean keepsOwn;
 
   /** The window that the next request finds: a new one counts from the request after. */
   private long windowMillis = Long.MAX_VALUE / 2;
 
-  /** What makes two requests the same one. */
   private record Identity(long high, long low) {
     static Identity of(RequestKey key) {
       return new Identity(key.identityHigh(), key.identityLow());
@@ -52,10 +51,10 @@ final class IdempotencyInvariant {
   }
 
   /**
-   * An answer.
+   * An acknowledged response.
    *
-   * @param group what it is about; empty for no group, null when that is not known
-   * @param light whether a full memory may forget it early
+   * @param group empty for none, null if unknown
+   * @param light whether a full cache may evict it early
    */
   record Answer(
       RequestKey key, Outcome outcome, long logMillis, @Nullable String group, boolean light) {}
@@ -67,7 +66,7 @@ final class IdempotencyInvariant {
     this.isFrozen = isFrozen;
   }
 
-  /** Takes note of an answer, and checks it against earlier ones. */
+  /** Records a response and checks it against earlier ones. */
   void note(
       Request request,
       ApplyResult applied,
@@ -134,8 +133,8 @@ final class IdempotencyInvariant {
   }
 
   /**
-   * Forgets what a full memory forgets for one more answer: the oldest light ones. After a move it
-   * is not known how many answers there are, so any light one may be gone.
+   * Evicts the oldest evictable responses, as a full cache does. After a move the cache's size is
+   * unknown, so any evictable response may be gone.
    */
   private void makeRoom(ShardView view) {
     boolean mayBeFull = movedEver && view.requestCount() >= view.requestCapacity();
@@ -155,12 +154,12 @@ final class IdempotencyInvariant {
     }
   }
 
-  /** A frozen group's export keeps the answers that its shard forgets afterwards. */
+  /** A frozen group's export keeps the responses that its shard evicts afterwards. */
   private boolean mayBeExported(Answer answer) {
     return answer.group() != null && isFrozen.test(answer.group());
   }
 
-  /** It may still leave with a group, and meet its key elsewhere. */
+  /** The response may still leave with a group, and be repeated on another shard. */
   private void markUnsure(Answer answer) {
     unsure.put(
         Identity.of(answer.key()),
@@ -173,12 +172,11 @@ final class IdempotencyInvariant {
     }
   }
 
-  /** Adds to {@code faults} every acknowledged answer that is forgotten. */
   void compare(ShardView view, List<String> faults) {
     answers.values().forEach(answer -> compare(answer, view, faults));
   }
 
-  /** Whether an answer must be remembered: only those that changed something are. */
+  /** Only responses that changed something must be cached. */
   private static boolean changedSomething(RequestKey key, ApplyResult applied, ShardView view) {
     return switch (applied.outcome()) {
       case Outcome.Refused refused -> false;
@@ -213,7 +211,7 @@ final class IdempotencyInvariant {
     };
   }
 
-  /** Its announced time may have come with this request, and opened it: that is no update. */
+  /** A scheduled sale that opens during the request does not count as an update. */
   private static boolean eventChanged(ApplyResult applied) {
     return applied.changes().stream()
         .anyMatch(
@@ -231,8 +229,8 @@ final class IdempotencyInvariant {
   }
 
   /**
-   * Takes the answers about a group away and gives them, with those about none, as they are told
-   * elsewhere: their times are from the group's stop on.
+   * Removes a group's responses and returns them, with copies of those that belong to no group.
+   * Their times are relative to the freeze.
    */
   List<Answer> take(String group, long sinceLogMillis) {
     movedEver = true;
@@ -261,8 +259,8 @@ final class IdempotencyInvariant {
   }
 
   /**
-   * Remembers what came from elsewhere. Of two with one identity the later one stays, but from
-   * behaviour version 15 on one about no group replaces nothing.
+   * Adds another shard's responses. Of two with one identity the later stays, but from behaviour
+   * version 15 on, one that belongs to no group replaces nothing.
    */
   void give(List<Answer> given, long logMillis) {
     movedEver = true;

@@ -34,7 +34,7 @@ import java.util.TreeMap;
 public final class InvariantChecker {
   private final Map<Integer, ShadowEventState> events = new TreeMap<>();
 
-  /** Events that are active elsewhere and not forgotten here yet. */
+  /** Events that are active on another shard and not yet purged here. */
   private final Map<Integer, ShadowEventState> leaving = new TreeMap<>();
 
   private final TokenHoldingsInvariant invariant = new TokenHoldingsInvariant();
@@ -50,11 +50,7 @@ public final class InvariantChecker {
   private long position;
   private long logMillis;
 
-  /**
-   * Checks one step.
-   *
-   * @return what does not hold, a sentence each; empty when all does
-   */
+  /** Checks one step, and returns one sentence per violation. */
   public List<String> check(Request request, ApplyResult all, ShardView view) {
     ApplyResult applied = withoutFollowUps(all);
     faults = new ArrayList<>();
@@ -111,7 +107,7 @@ public final class InvariantChecker {
   }
 
   /**
-   * Checks everything there is, whether anything was done to it or not.
+   * Checks the whole state, including the parts that no request touched.
    *
    * @param computedHash the state hash computed from scratch
    */
@@ -151,7 +147,7 @@ public final class InvariantChecker {
     return faults;
   }
 
-  /** The group was made active elsewhere: gives away what is known of it. */
+  /** Removes and returns the state of a group that was activated on another shard. */
   public MovedGroupCheckerState leave(String group) {
     Set<Integer> numbers = eventsOf(group);
     Map<Integer, ShadowEventState> shadows = new TreeMap<>(events);

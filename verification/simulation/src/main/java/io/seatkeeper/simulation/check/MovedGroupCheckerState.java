@@ -34,14 +34,14 @@ public final class MovedGroupCheckerState {
   }
 
   /**
-   * What was held of a group when it was stopped.
+   * A group's holds and open orders at its freeze.
    *
-   * @param since when that was, in log time
+   * @param since the log time of the freeze
    * @param tombstones the deadlines of the tokens that were ended by then
    */
   record Stopped(
       long since, List<Parked> parked, Map<PayBy, Long> orders, Map<Long, Long> tombstones) {}
 
-  /** What a token held of a stopped group, and how long it had left. */
+  /** A token's holds in a frozen group, and its remaining milliseconds. */
   record Parked(long token, String buyer, long remaining, Map<HeldObjectRef, Integer> holdings) {}
 }

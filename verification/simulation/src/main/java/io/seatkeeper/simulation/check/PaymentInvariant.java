@@ -45,12 +45,12 @@ final class PaymentInvariant {
 
   record Reference(int event, String order) {}
 
-  /** What was acknowledged of an order: its total, and the references of its money. */
+  /** An order's acknowledged total, and the references of its payments and refunds. */
   record Entry(long total, Set<String> payments, Set<String> refunds) {
     static final Entry NOTHING = new Entry(-1, Set.of(), Set.of());
   }
 
-  /** Takes note of an answer, and checks the orders that it and the changes speak of. */
+  /** Records a response, and checks the orders that it and its changes refer to. */
   void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
     if (request.command() instanceof OrderCommand command
         && applied.outcome() instanceof Outcome.Done done
@@ -92,7 +92,7 @@ final class PaymentInvariant {
     latest.values().forEach(changed -> checkChanged(changed, view, faults));
   }
 
-  /** Whoever deletes an event can bring it back for some time, with its orders. */
+  /** A deleted event can be restored for some time, with its orders. */
   private static boolean isEnd(EventChanged fact) {
     return fact.fact() == Change.EventFact.DELETED || fact.fact() == Change.EventFact.FORGOTTEN;
   }
@@ -108,9 +108,9 @@ final class PaymentInvariant {
   }
 
   /**
-   * Checks everything there is against all notes.
+   * Checks all orders against the recorded responses.
    *
-   * @param stopped groups for which time stands still
+   * @param stopped frozen groups, whose deadlines are suspended
    */
   void checkAll(ShardView view, Set<String> stopped, List<String> faults) {
     Set<OrderView> due = new LinkedHashSet<>();
@@ -234,7 +234,7 @@ final class PaymentInvariant {
     }
   }
 
-  /** All that was taken for an order is somewhere, and nowhere twice. */
+  /** Every amount captured for an order is accounted for exactly once. */
   private static void checkSums(OrderView order, List<String> faults) {
     long taken = MONEY_TAKEN.contains(order.state()) ? order.charged() : 0;
     taken += order.charged() * order.ledger().secondPayments().size();
@@ -282,7 +282,6 @@ final class PaymentInvariant {
     }
   }
 
-  /** Takes the notes about some events away, and gives them. */
   Map<Reference, Entry> take(Set<Integer> events) {
     Map<Reference, Entry> taken = new LinkedHashMap<>(entries);
     taken.keySet().removeIf(reference -> !events.contains(reference.event()));

@@ -48,23 +48,22 @@ final class PurchaseLimitInvariant {
   private final Map<String, String> restoredBuyers = new TreeMap<>();
   private String buyerInRequest = "";
 
-  /** What an order has of an object; for a seat the order does not matter. */
+  /** An order's share of an object; for a seat the order is empty. */
   record Place(int event, int object, String order) {}
 
-  /** An order in one of its events. */
   record OrderIn(int event, String order) {}
 
   /** A buyer's places of one event. */
   private record Count(int event, String buyer) {}
 
-  /** What is known of some events. */
+  /** The state for the events of a moving group. */
   record Part(
       Map<Integer, Map<String, Integer>> people,
       Set<Integer> uncertain,
       Map<Place, String> buyerOfPlace,
       Map<OrderIn, String> buyerOfOrder) {}
 
-  /** Looks at whose request it is before its changes are followed. */
+  /** Must be called before the request's changes are applied. */
   void before(Request request, ApplyResult applied) {
     restoredBuyers.clear();
     if (request.command() instanceof RestoreBookings restore
@@ -100,7 +99,7 @@ final class PurchaseLimitInvariant {
     buyerOfToken.putIfAbsent(token, buyer);
   }
 
-  /** Forgets tokens whose deadline has passed. */
+  /** Removes expired tokens. */
   void forget(Set<Long> tokens) {
     buyerOfToken.keySet().removeAll(tokens);
   }
@@ -162,7 +161,7 @@ final class PurchaseLimitInvariant {
     buyerOfOrder.keySet().removeIf(order -> order.event() == event);
   }
 
-  /** Checks the counts that changed just now, and the limit of the one who took something. */
+  /** Checks the counts that just changed, and the limit of a buyer who held or booked. */
   void check(Request request, ApplyResult applied, ShardView view, List<String> faults) {
     for (Count count : touched) {
       compare(view, count.event(), count.buyer(), faults);
@@ -176,7 +175,6 @@ final class PurchaseLimitInvariant {
     }
   }
 
-  /** Checks the counts of all buyers. */
   void checkAll(ShardView view, List<String> faults) {
     people.forEach(
         (number, counts) -> counts.keySet().forEach(buyer -> compare(view, number, buyer, faults)));
@@ -195,7 +193,6 @@ final class PurchaseLimitInvariant {
     }
   }
 
-  /** Takes what is known of some events away, and gives it. */
   Part take(Set<Integer> events) {
     Map<Integer, Map<String, Integer>> taken = new TreeMap<>(people);
     taken.keySet().retainAll(events);

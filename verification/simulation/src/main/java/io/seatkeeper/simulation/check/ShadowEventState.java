@@ -25,10 +25,10 @@ final class ShadowEventState {
   private int[] areaHeld;
   private int[] areaBooked;
 
-  /** Who has an area's people. */
+  /** Each owner's quantity, by area. */
   private final Map<Integer, Map<Owner, Integer>> owners = new HashMap<>();
 
-  /** Who has an area's people: a token or an order. */
+  /** A token or an order. */
   private record Owner(long token, String order) implements Comparable<Owner> {
     @Override
     public int compareTo(Owner other) {
@@ -54,7 +54,7 @@ final class ShadowEventState {
     }
   }
 
-  /** An object nobody has heard of, or that is gone. */
+  /** Initialises a new or removed object. */
   private void begin(int object) {
     status[object] = "free";
     order[object] = "";
@@ -62,7 +62,7 @@ final class ShadowEventState {
     blocked[object] = false;
   }
 
-  /** The event has another chart, in which everything that somebody has is what it was. */
+  /** Switches charts. No held or booked object may be removed. */
   void renew(Venue next, List<String> faults) {
     Venue old = venue;
     venue = next;
@@ -102,7 +102,7 @@ final class ShadowEventState {
     old.owners.forEach((area, here) -> owners.put(area, new TreeMap<>(here)));
   }
 
-  /** The same event, which goes on elsewhere while this one stays as it is. */
+  /** Returns an independent copy for the target shard of a move. */
   ShadowEventState copy() {
     return new ShadowEventState(this);
   }
@@ -111,7 +111,7 @@ final class ShadowEventState {
     return venue.areaOf(object) >= 0;
   }
 
-  /** Follows a change; adds to {@code faults} what cannot be. */
+  /** Applies a change, and adds impossible transitions to {@code faults}. */
   void follow(ObjectChanged change, List<String> faults) {
     int object = change.object();
     if (!status[object].equals(change.previousStatus())) {
@@ -228,7 +228,7 @@ final class ShadowEventState {
     }
   }
 
-  /** Adds to {@code faults} when somebody else has an area's people than the changes said. */
+  /** Adds to {@code faults} if an area's owners differ from those in its changes. */
   void compareOwners(EventView view, int area, List<String> faults) {
     Map<Owner, Integer> found = new TreeMap<>();
     for (AreaShareView share : view.areaShares(area)) {

@@ -38,18 +38,15 @@ final class TokenHoldingsInvariant {
     return byToken.getOrDefault(token, Map.of());
   }
 
-  /** All tokens that hold something. */
   Set<Long> tokens() {
     return byToken.keySet();
   }
 
-  /** Forgets what is held of an event that is gone. */
   void forget(int event) {
     byToken.values().forEach(held -> held.keySet().removeIf(place -> place.event() == event));
     byToken.values().removeIf(Map::isEmpty);
   }
 
-  /** Takes what a token holds in some events away, and gives it. */
   Map<HeldObjectRef, Integer> take(long token, Set<Integer> events) {
     Map<HeldObjectRef, Integer> taken = new LinkedHashMap<>(of(token));
     taken.keySet().removeIf(place -> !events.contains(place.event()));

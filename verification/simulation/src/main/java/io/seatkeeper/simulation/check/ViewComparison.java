@@ -45,11 +45,7 @@ public final class ViewComparison {
     this.actual = actual;
   }
 
-  /**
-   * What differs, a sentence each; empty when nothing does.
-   *
-   * @param names the tokens, request keys and buyers to ask about
-   */
+  /** Returns one sentence per difference. */
   public static List<String> differences(ShardView expected, ShardView actual, Names names) {
     ViewComparison comparison = new ViewComparison(expected, actual);
     comparison.compareShard();
@@ -67,8 +63,8 @@ public final class ViewComparison {
   }
 
   /**
-   * What differs of all that a step was about: the shard's counts, the events, objects and orders
-   * that changed, and the token and key of the request.
+   * Compares only the shard's counts, the changed events, objects and orders, and the request's
+   * token and key.
    */
   public static List<String> touched(
       ShardView expected, ShardView actual, Request request, ApplyResult applied) {
@@ -121,7 +117,7 @@ public final class ViewComparison {
     }
   }
 
-  /** What can only be asked for by name. */
+  /** Identifiers to look up, since a view cannot list them. */
   public record Names(
       Collection<Long> tokens, Collection<RequestKey> keys, Collection<String> buyers) {}
 
@@ -199,7 +195,6 @@ public final class ViewComparison {
     }
   }
 
-  /** What is compared of a chart. */
   private record ChartName(String workspace, String chart, int version, int objects) {
     static ChartName of(ChartView chart) {
       return new ChartName(
@@ -304,7 +299,7 @@ public final class ViewComparison {
             .toList());
   }
 
-  /** All there is to be read of an event's waiting room, as one value. */
+  /** Returns everything readable of an event's waiting room, as one comparable value. */
   private static List<Object> room(@Nullable EventView event) {
     WaitingRoomView room = event == null ? null : event.room();
     if (room == null) {
@@ -365,7 +360,7 @@ public final class ViewComparison {
             view.order(object));
   }
 
-  /** The shares in one order, those of one owner in one allotment added up. */
+  /** Sorts the shares, and sums those of one owner in one allotment. */
   private static List<AreaShareView> added(List<AreaShareView> shares) {
     TreeMap<AreaShareView, Integer> sums = new TreeMap<>(SHARE_ORDER);
     for (AreaShareView share : shares) {

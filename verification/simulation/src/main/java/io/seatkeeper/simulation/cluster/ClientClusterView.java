@@ -114,12 +114,12 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     return SimulatedMachine.rightWallMillis(worldMillis);
   }
 
-  /** How far a shard's log time is ahead of the world's. */
+  /** Returns the milliseconds by which a shard's log time is ahead of simulation time. */
   private long ahead(SimulatedShard shard) {
     return shard.logMillis(worldMillis) - logMillis();
   }
 
-  /** Looks at all shards anew. */
+  /** Reloads the events of all shards. */
   void look() {
     events.clear();
     deleted.clear();
@@ -212,7 +212,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     return view(home()).placement(group);
   }
 
-  /** Where a client sends a command: to the shard that has it, or now and then to another. */
+  /** Returns the shard that owns the command's group, or occasionally a random one. */
   SimulatedShard shardFor(Command command) {
     if (!hasTwoShards()) {
       return home();
@@ -265,7 +265,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     return null;
   }
 
-  /** A command as clients of two shards may give it; a tick for what only one shard can be told. */
+  /** Substitutes a tick for a command that needs a single shard or a newer build. */
   Command allowed(Command command, int oldestBuild) {
     if (command instanceof SwitchBehaviour to && to.version() > oldestBuild) {
       return new Tick();
@@ -289,7 +289,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     };
   }
 
-  /** Whose a token is stays the same for ever: its signature vouches for it. */
+  /** A token's workspace and buyer never change, because they are signed. */
   private TokenLease signed(TokenLease lease) {
     TokenLease first = signed.putIfAbsent(lease.token(), lease);
     return first == null
@@ -298,7 +298,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
             lease.token(), first.workspace(), lease.deadlineLogMillis(), first.buyer());
   }
 
-  /** A command as it is written to a shard's log: with the time left until each deadline. */
+  /** Converts a command's deadlines to a shard's log time, keeping their remaining time. */
   Command inTimeOf(SimulatedShard shard, Command command) {
     return command instanceof Checkpoint ? command : TimeShift.later(command, ahead(shard));
   }

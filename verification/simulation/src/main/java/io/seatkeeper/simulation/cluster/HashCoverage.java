@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class HashCoverage {
   private HashCoverage() {}
 
-  /** What a copy does not say any more; null when there was nothing to alter. */
+  /** An altered copy of the state, with a description of the alteration. */
   private record Altered(String what, ShardStateSnapshot image) {}
 
-  /** A sentence when an altered copy passes for the state itself; null when all is well. */
+  /** Returns a fault if an altered copy is accepted, otherwise null. */
   static @Nullable String check(SeatEngine engine, SeededRandom random, SimulationTrace trace) {
     Altered altered = alter(engine.image(), random);
     if (altered == null) {
@@ -88,7 +88,7 @@ final class HashCoverage {
     return new Altered("whose a token is", image);
   }
 
-  /** An answer was given earlier, or may be forgotten early when it may not, or the reverse. */
+  /** Alters a cached response's time, or whether it is evictable. */
   private static @Nullable Altered request(ShardStateSnapshot image, SeededRandom random) {
     IdempotencyCacheSnapshot requests = image.requests();
     if (requests.size() == 0) {
@@ -141,7 +141,7 @@ final class HashCoverage {
         "a workspace's keys", with(image, workspaces, image.events(), image.orders()));
   }
 
-  /** An event has another name, or another number of people was called to it. */
+  /** Alters an event's name, or the number of visitors called from its waiting room. */
   private static @Nullable Altered event(ShardStateSnapshot image, SeededRandom random) {
     if (image.events().isEmpty()) {
       return null;

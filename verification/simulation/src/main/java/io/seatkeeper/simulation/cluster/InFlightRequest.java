@@ -8,28 +8,23 @@ import org.jspecify.annotations.Nullable;
 final class InFlightRequest {
   final Request request;
 
-  /** Where it goes and nowhere else; null when its command says where. */
+  /** Null if the request is routed by its command. */
   final @Nullable SimulatedShard only;
 
   private @Nullable Outcome answer;
 
-  /**
-   * A request.
-   *
-   * @param request with its deadlines in the world's time
-   */
+  /** Creates a request whose deadlines are in simulation time. */
   InFlightRequest(Request request) {
     this.request = request;
     this.only = null;
   }
 
-  /** A request to one shard. */
   InFlightRequest(Request request, SimulatedShard only) {
     this.request = request;
     this.only = only;
   }
 
-  /** The latest answer the client heard; null before the first. */
+  /** Returns the latest outcome received; null before the first. */
   @Nullable Outcome answer() {
     return answer;
   }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * hash.
  */
 final class ReplicaAgreementCheck {
-  /** Everything is checked after each such number of commands, and what they touched after each. */
+  /** Commands between checks of the whole state. Each command's own changes are always checked. */
   static final int EVERYTHING = 100;
 
   final String shard;
@@ -55,10 +55,9 @@ final class ReplicaAgreementCheck {
   private ShardView.Archived archived = new ShardView.Archived(0, 0, 0);
 
   /**
-   * A witness of a shard in which nothing has happened.
+   * Creates the check for an empty shard.
    *
-   * @param model what the first replica is compared with; null when groups move, of which the model
-   *     knows nothing
+   * @param model null if groups move, which the model does not support
    */
   ReplicaAgreementCheck(String shard, SimulationTrace trace, @Nullable NaiveShard model) {
     this.shard = shard;
@@ -66,7 +65,6 @@ final class ReplicaAgreementCheck {
     this.model = model;
   }
 
-  /** The hash of a shard in which nothing has happened. */
   void beginWith(long hashOfNothing) {
     hashes[0] = hashOfNothing;
   }
@@ -85,12 +83,11 @@ final class ReplicaAgreementCheck {
     return hashes[position];
   }
 
-  /** What every replica answers to a command. */
   ApplyResult answerAt(int position) {
     return answers.get(position - 1);
   }
 
-  /** The step of the world that a command was. */
+  /** Returns the simulation step at which a command was first applied. */
   int stepAt(int position) {
     return steps[position];
   }
@@ -108,7 +105,6 @@ final class ReplicaAgreementCheck {
     trace.fail(List.of(shard + ": " + who + ": " + ModelComparisonRun.describe(e)));
   }
 
-  /** A replica has applied a command. */
   void saw(SimulatedReplica replica, Request request, ApplyResult answer) {
     int position = (int) replica.view().position();
     if (position > answers.size()) {
@@ -125,7 +121,6 @@ final class ReplicaAgreementCheck {
     }
   }
 
-  /** A replica has come back with a snapshot. */
   void restored(SimulatedReplica replica) {
     if (replica.view().archived().archives() > 0) {
       trace.count(SimulationEvent.RESTART_WITH_ARCHIVES);
@@ -213,7 +208,7 @@ final class ReplicaAgreementCheck {
     faults.addAll(invariants.check(request, answer, view));
   }
 
-  /** Checks everything there is on a replica that has applied all there is. */
+  /** Checks the whole state of a replica that is up to date. */
   void checkEverything(SimulatedReplica replica, List<String> faults) {
     faults.addAll(invariants.checkEverything(replica.view(), replica.engine().computeStateHash()));
     replica.engine().verify();

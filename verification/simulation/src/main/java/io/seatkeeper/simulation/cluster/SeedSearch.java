@@ -18,13 +18,12 @@ public final class SeedSearch {
   private final int cores;
   private final SimulationTotals totals = new SimulationTotals();
 
-  /** A search that has not begun. */
   public SeedSearch(Options options, int cores) {
     this.options = options;
     this.cores = cores;
   }
 
-  /** What was done so far; may be asked at any time. */
+  /** Returns the running totals; safe to call at any time. */
   public SimulationTotals totals() {
     return totals;
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * with the same idempotency key when no response arrives.
  */
 final class SimulatedClients implements SimulatedResponseChannel {
-  /** Requests without an answer that are still remembered. */
+  /** Limit on the requests that are kept for a retry. */
   private static final int PATIENCE = 100;
 
   private static final int LONGEST_DELAY_ROUNDS = 60;
@@ -39,10 +39,9 @@ final class SimulatedClients implements SimulatedResponseChannel {
   private final List<Told> told = new ArrayList<>();
   private int round;
 
-  /** A request on its way until a round. */
+  /** A request that arrives in a later round. */
   private record Late(int round, InFlightRequest flight, SimulatedShard shard, Request request) {}
 
-  /** What a client heard. */
   record Told(Request request, SimulatedShard shard, int position, ApplyResult answer) {}
 
   SimulatedClients(
@@ -58,7 +57,7 @@ final class SimulatedClients implements SimulatedResponseChannel {
     this.people = people;
   }
 
-  /** Somebody asks for something, or asks again. */
+  /** Sends a new request or retries one. */
   void act(int oldestBuild) {
     round++;
     arriveLate();
@@ -85,7 +84,7 @@ final class SimulatedClients implements SimulatedResponseChannel {
     }
   }
 
-  /** Whoever has no key does not ask again: it might be done twice. */
+  /** A request without a key is not retried: it might be applied twice. */
   private void askAgain() {
     InFlightRequest flight = unanswered.remove(random.position(unanswered.size()));
     if (flight.request.key() != null) {
@@ -94,7 +93,6 @@ final class SimulatedClients implements SimulatedResponseChannel {
     }
   }
 
-  /** Sends a request wherever its command belongs. */
   void send(InFlightRequest flight) {
     SimulatedShard only = flight.only;
     send(flight, only == null ? clientClusterView.shardFor(flight.request.command()) : only);
@@ -155,7 +153,7 @@ final class SimulatedClients implements SimulatedResponseChannel {
     }
   }
 
-  /** Nobody asks for anything any more, and what is on its way is lost. */
+  /** Drops pending retries and delayed requests. */
   void goHome() {
     unanswered.clear();
     late.clear();

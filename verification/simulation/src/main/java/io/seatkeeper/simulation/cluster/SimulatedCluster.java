@@ -92,7 +92,7 @@ public final class SimulatedCluster {
   }
 
   /**
-   * How worlds are made.
+   * The size and features of a simulation.
    *
    * @param steps commands that are applied, at least
    * @param replicas machines, each with a replica of every shard
@@ -100,7 +100,7 @@ public final class SimulatedCluster {
    * @param archives whether anything is archived
    */
   public record Options(int steps, int replicas, int objects, boolean archives) {
-    /** What issue and documentation speak of. */
+    /** The size that the documentation describes. */
     public static final Options USUAL = new Options(5000, 3, 200);
 
     public Options(int steps, int replicas, int objects) {
@@ -114,14 +114,13 @@ public final class SimulatedCluster {
   }
 
   /**
-   * What became of a seed's world.
+   * The result of one seed.
    *
-   * @param steps commands that were applied
-   * @param objects places in the events there were at first
-   * @param happened how often everything happened
-   * @param faults what does not hold; empty when all does
-   * @param notes what happened to machines and logs last
-   * @param log the steps up to the one that failed; empty when none did
+   * @param steps commands applied
+   * @param objects places in the initial events
+   * @param faults violations; empty if the seed passed
+   * @param notes the latest incidents of machines and logs
+   * @param log the steps up to the one that failed; empty if none did
    */
   public record Result(
       long seed,
@@ -131,21 +130,17 @@ public final class SimulatedCluster {
       List<String> faults,
       List<String> notes,
       List<LoggedStep> log) {
-    /** Whether everything held. */
     public boolean isWell() {
       return faults.isEmpty();
     }
   }
 
-  /** Runs a seed's world once: a failure may have begun some steps before it is named. */
+  /** Runs a seed once. A failure may have begun some steps before the reported one. */
   public static Result once(Options options, long seed) {
     return new SimulatedCluster(options, seed, false).run();
   }
 
-  /**
-   * Runs a seed's world, and once more when it fails, so that the first step that shows it is
-   * named.
-   */
+  /** Runs a seed, and repeats a failing one with full checks to find the first failing step. */
   public static Result run(Options options, long seed) {
     Result result = once(options, seed);
     if (result.isWell()) {
@@ -177,7 +172,7 @@ public final class SimulatedCluster {
         trace.hasFailed() ? List.copyOf(trace.steps()) : List.of());
   }
 
-  /** Sets up what a sale needs, while nothing goes wrong. */
+  /** Creates workspaces, charts and events, without faults. */
   private void open() {
     clientClusterView.pass(worldMillis);
     shards.forEach(shard -> shard.elect(worldMillis, simulatedClients));

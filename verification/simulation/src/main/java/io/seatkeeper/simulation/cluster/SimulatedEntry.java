@@ -16,7 +16,7 @@ final class SimulatedEntry {
   final long logMillis;
   final long wallMillis;
 
-  /** Who sent each request; the leader itself where there is null. */
+  /** The client's side of each request; null for the leader's own. */
   final List<@Nullable InFlightRequest> flights;
 
   private static final int AS_BYTES = 4;
@@ -43,7 +43,6 @@ final class SimulatedEntry {
     }
   }
 
-  /** What it says. */
   List<Request> requests() {
     if (requests == null) {
       requests = new ArrayList<>(bytes.size());

@@ -43,7 +43,7 @@ final class SimulatedFaultInjector {
     return oldest;
   }
 
-  /** A round of bad luck. */
+  /** Injects one round's faults. */
   void strike() {
     if (isTime(faultRates.election())) {
       random.oneOf(shards).depose(responseChannel);
@@ -132,7 +132,6 @@ final class SimulatedFaultInjector {
     }
   }
 
-  /** All machines are there again. */
   void end() {
     for (SimulatedMachine machine : machines) {
       if (!machine.isUp()) {

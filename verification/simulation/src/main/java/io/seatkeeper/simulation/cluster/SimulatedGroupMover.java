@@ -41,7 +41,7 @@ final class SimulatedGroupMover {
   private final ClientClusterView clientClusterView;
   private final SimulatedClients simulatedClients;
 
-  /** Moves that are to be given up, and what was sent to where they went. */
+  /** Moves being abandoned, each with the request sent to its destination. */
   private final Map<String, InFlightRequest> givenUp = new HashMap<>();
 
   SimulatedGroupMover(
@@ -141,7 +141,7 @@ final class SimulatedGroupMover {
     return sent.answer() instanceof GroupUnfrozen;
   }
 
-  /** What an earlier move left frozen at the destination is in the way, also of an abort. */
+  /** A frozen copy from an earlier move blocks the destination, even for an abort. */
   private void forgetStaleCopy(String group, long epoch, SimulatedShard destination) {
     PlacementGroupView there = ClientClusterView.view(destination).group(group);
     if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {

@@ -25,7 +25,6 @@ final class SimulatedMachine {
     return up;
   }
 
-  /** Whether it does anything just now. */
   boolean isAwake() {
     return up && pausedRounds == 0;
   }

@@ -53,7 +53,6 @@ final class SimulatedReplica {
     return requireNonNull(test).engine();
   }
 
-  /** Applies the log up to an entry. */
   void applyUpTo(List<SimulatedEntry> log, int end) {
     EngineUnderTest engine = requireNonNull(test);
     while (applied < end && !agreementCheck.hasFailed()) {
@@ -74,7 +73,7 @@ final class SimulatedReplica {
     }
   }
 
-  /** Copies the state as it is now; it is written down only when it is needed. */
+  /** Captures the state now; it is serialised only when restored. */
   void takeSnapshot() {
     snapshot = requireNonNull(test).snapshot();
     snapshotApplied = applied;
@@ -88,14 +87,12 @@ final class SimulatedReplica {
     test = null;
   }
 
-  /** Begins again with an empty disk. */
   void restartFromNothing() {
     snapshot = null;
     test = emptyEngine();
     applied = 0;
   }
 
-  /** Begins again with what the disk has. */
   void restart() {
     if (snapshot == null) {
       restartFromNothing();
@@ -104,7 +101,6 @@ final class SimulatedReplica {
     }
   }
 
-  /** Begins again with an empty disk and the snapshot of another replica. */
   void restartFrom(SimulatedReplica other) {
     snapshot = requireNonNull(other.snapshot);
     snapshotApplied = other.snapshotApplied;

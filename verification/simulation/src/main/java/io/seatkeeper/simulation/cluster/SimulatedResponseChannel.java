@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the response to a request, or notice that none will come. */
 interface SimulatedResponseChannel {
-  /** The leader answers a request that it applied at a position. */
+  /** Delivers the response to the request that the leader applied at a position. */
   void answer(InFlightRequest request, SimulatedShard shard, int position);
 
-  /** Nobody will answer a request; what became of it is unknown. */
+  /** Reports that no response will come, so the request's outcome is unknown. */
   void silence(@Nullable InFlightRequest request);
 }

@@ -26,7 +26,7 @@ final class SimulatedShard {
   private final List<SimulatedReplica> replicas = new ArrayList<>();
   private final List<SimulatedEntry> log = new ArrayList<>();
 
-  /** What the leader has written and no majority has yet. */
+  /** Entries that the leader has written and no majority has yet. */
   private final List<SimulatedEntry> tail = new ArrayList<>();
 
   private final List<@Nullable InFlightRequest> waiting = new ArrayList<>();
@@ -63,7 +63,6 @@ final class SimulatedShard {
     }
   }
 
-  /** Whether somebody can be asked. */
   boolean hasLeader() {
     return leader != null;
   }
@@ -84,7 +83,7 @@ final class SimulatedShard {
     return front;
   }
 
-  /** A request arrives. Nobody answers when nobody leads. */
+  /** Queues a request, or drops it if there is no leader. */
   void receive(@Nullable InFlightRequest inFlightRequest, Request request) {
     if (leader != null) {
       waiting.add(inFlightRequest);
@@ -92,7 +91,7 @@ final class SimulatedShard {
     }
   }
 
-  /** The leader writes an entry with what waits. */
+  /** Appends an entry of queued requests to the leader's log. */
   void propose(long worldMillis) {
     SimulatedMachine leads = leader;
     if (leads == null || waiting.isEmpty()) {
@@ -116,7 +115,7 @@ final class SimulatedShard {
             requests));
   }
 
-  /** The request, with the hash of its position when it wishes for a checkpoint. */
+  /** Fills in the position and hash of a checkpoint placeholder. */
   private Request withRealHash(Request request) {
     if (!(request.command() instanceof Checkpoint wish) || wish.position() > 0) {
       return request;
@@ -125,7 +124,7 @@ final class SimulatedShard {
     return new Request(new Checkpoint(position, witness.hashAt(position)), request.key());
   }
 
-  /** A majority has some more entries. The leader applies them and answers; others follow later. */
+  /** Commits more entries. The leader applies them and responds; followers apply them later. */
   void commit(int most, SimulatedResponseChannel responseChannel) {
     SimulatedMachine leads = leader;
     if (leads == null || awake() * 2 <= machines.size()) {
@@ -189,7 +188,7 @@ final class SimulatedShard {
     }
   }
 
-  /** The leader is one no longer; some of what it wrote alone survives it. */
+  /** Removes the leader. Some of its uncommitted entries survive. */
   void depose(SimulatedResponseChannel responseChannel) {
     if (leader == null) {
       return;
@@ -207,7 +206,7 @@ final class SimulatedShard {
     waitingRequests.clear();
   }
 
-  /** A machine begins to lead, if a majority is there. */
+  /** Elects a leader if there is none and a majority is running. */
   void elect(long worldMillis, SimulatedResponseChannel responseChannel) {
     List<SimulatedMachine> candidates =
         machines.stream().filter(SimulatedMachine::isAwake).toList();
@@ -246,7 +245,6 @@ final class SimulatedShard {
     return witness.answerAt(witness.position()).outcome();
   }
 
-  /** A replica begins again: with what its disk has, or with an empty one. */
   void restart(SimulatedReplica replica, boolean emptyDisk) {
     if (!emptyDisk) {
       trace.count(SimulationEvent.RESTART);

@@ -2,35 +2,27 @@ package io.seatkeeper.simulation.cluster;
 
 /** The kinds of thing that happen to machines, logs and requests in a simulation. */
 public enum SimulationEvent {
-  /** A machine began to lead. */
   ELECTION,
-  /** A leader lost an entry that nobody was told of. */
+  /** A leader lost an unacknowledged entry. */
   ENTRY_LOST,
-  /** A machine died. */
   DEATH,
-  /** A replica began again with what its disk had. */
+  /** A replica restarted from its own disk. */
   RESTART,
-  /** A replica began again with an empty disk. */
   EMPTY_DISK,
-  /** A machine stood still for a while. */
   PAUSE,
-  /** A wall clock jumped. */
   CLOCK_JUMP,
-  /** A replica copied its state. */
   SNAPSHOT,
-  /** A copy with one thing altered was refused, as it must be. */
+  /** An altered copy of the state was rejected, as it must be. */
   ALTERED_COPY,
-  /** A client asked again. */
   RETRY,
   /** A request arrived twice. */
   DOUBLED,
-  /** A request was answered from memory. */
+  /** A response came from the idempotency cache. */
   REPEATED,
-  /** A client heard an answer. */
+  /** A client received a response. */
   ANSWER,
   /** A group became active on another shard. */
   MOVE,
-  /** A move was given up. */
   MOVE_ABANDONED,
   /** A group with orders was archived. */
   ORDERS_ARCHIVED,
@@ -40,6 +32,5 @@ public enum SimulationEvent {
   ARCHIVE_NEEDED,
   /** A replica restored a snapshot that has archives. */
   RESTART_WITH_ARCHIVES,
-  /** A machine came back with a newer build. */
   UPGRADE
 }

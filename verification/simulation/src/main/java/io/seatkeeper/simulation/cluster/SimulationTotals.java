@@ -23,7 +23,7 @@ public final class SimulationTotals {
             (simulationEvent, times) -> happened.merge(simulationEvent, (long) times, Long::sum));
   }
 
-  /** Worlds that have ended. */
+  /** Returns the number of finished runs. */
   public synchronized long seeds() {
     return seeds;
   }
@@ -33,12 +33,11 @@ public final class SimulationTotals {
     return steps;
   }
 
-  /** Places that the events of any world had at first, at least. */
+  /** Returns the smallest initial number of places of any run. */
   public synchronized int fewestObjects() {
     return seeds == 0 ? 0 : fewestObjects;
   }
 
-  /** How often something happened. */
   public synchronized long of(SimulationEvent simulationEvent) {
     return happened.getOrDefault(simulationEvent, 0L);
   }

@@ -37,7 +37,7 @@ final class SimulationTrace {
   private record Booking(int event, int object, String order) {}
 
   /**
-   * Nothing yet.
+   * Creates an empty trace.
    *
    * @param everything whether everything is checked after every step
    */
@@ -101,7 +101,7 @@ final class SimulationTrace {
     return steps;
   }
 
-  /** Something happened to machines or logs. */
+  /** Records an incident of a machine or log; only the latest are kept. */
   void note(String what) {
     if (notes.size() == NOTES) {
       notes.removeFirst();
@@ -113,7 +113,6 @@ final class SimulationTrace {
     happened.merge(simulationEvent, 1, Integer::sum);
   }
 
-  /** How often everything happened. */
   Map<SimulationEvent, Integer> happened() {
     return Map.copyOf(happened);
   }

@@ -27,7 +27,6 @@ final class StepReplay {
   private final SimulationTrace chronicle = new SimulationTrace(true);
   private final Map<String, Side> sides = new LinkedHashMap<>();
 
-  /** One shard. */
   private record Side(
       ReplicaAgreementCheck witness,
       SimulatedReplica first,
@@ -57,11 +56,7 @@ final class StepReplay {
     }
   }
 
-  /**
-   * Runs steps.
-   *
-   * @return how many of them it takes until something does not hold; -1 when everything does
-   */
+  /** Returns the number of steps up to and including the first failure; -1 if there is none. */
   static int run(List<LoggedStep> steps) {
     StepReplay stepReplay = new StepReplay(steps);
     for (int at = 0; at < steps.size(); at++) {
@@ -100,7 +95,7 @@ final class StepReplay {
     side.second().applyUpTo(side.log(), side.log().size());
   }
 
-  /** The request with what it copies from elsewhere as that is now; null when it is not there. */
+  /** Recomputes the hash or export in a request; null if the request no longer applies. */
   private @Nullable Request asPossible(LoggedStep logged, Side side) {
     Request request = logged.step().request();
     Command command = request.command();

@@ -35,7 +35,6 @@ final class AreaRules {
     return usable;
   }
 
-  /** How many more people the caller may bring into the area. */
   static int room(NaiveObject area, ChannelAccess access) {
     int room = 0;
     for (ChannelCapacity allotment : usable(area, access)) {

@@ -60,7 +60,6 @@ final class BookingRules {
     return new Outcome.ObjectsBooked(order, picks.size());
   }
 
-  /** Whether an order has all of a pick already. */
   private static boolean hasBooked(String order, Pick pick) {
     if (!pick.event().has(pick.index())) {
       return false;

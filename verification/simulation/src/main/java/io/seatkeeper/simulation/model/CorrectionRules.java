@@ -64,10 +64,9 @@ final class CorrectionRules {
     ModelRejection.when(amount < 0 || amount > MAX_MONEY, Rejection.MALFORMED_COMMAND, what);
   }
 
-  /** What a correction makes of an order, and which of its places change. */
+  /** The corrected order, and the places that it returns and takes. */
   record Corrected(OrderView order, List<OrderLine> returned, List<OrderLine> taken) {}
 
-  /** Checks a correction, and says what it would make of the order. */
   Corrected correct(CorrectOrder command, OrderView order) {
     checkStands(command, order);
     for (TicketChange ticket : order.marks().tickets().offered()) {
@@ -299,7 +298,7 @@ final class CorrectionRules {
     return had > has ? changed.saving(Math.max(0, order.saved() - had + has)) : changed;
   }
 
-  /** How much more a line's tickets cost now. */
+  /** Returns the amount by which a line is below its current list price. */
   private long cheaper(OrderLine line) {
     NaiveEvent event = Objects.requireNonNull(shard.events.get(line.event()));
     int category = event.objects.get(line.object()).drawn.category();
@@ -423,7 +422,6 @@ final class CorrectionRules {
         line.typeName());
   }
 
-  /** Books a further place for an order. */
   void book(OrderLine line, OrderView order) {
     NaiveObject object = selectionRules.event(line.event()).objects.get(line.object());
     String previous = object.status;

@@ -95,7 +95,7 @@ final class DeletionRules {
     return new Outcome.EventDeleted(event.number);
   }
 
-  /** Thirty days after its deletion an event is forgotten, or when its money is settled. */
+  /** An event is purged thirty days after its deletion, or later once its payments are settled. */
   void forgetWhatIsDue() {
     for (NaiveEvent event : oldestFirst()) {
       if (event.deletion.untilLogMillis() <= shard.now) {

@@ -182,7 +182,6 @@ final class EventRules {
         object, object.allotments().getFirst().capacity() - rest);
   }
 
-  /** Whether an update says anything that is not so already. */
   private static boolean changes(NaiveObject object, ObjectUpdate update) {
     return (update.forSale() != null && update.forSale() != object.forSale)
         || (update.blockReason() != null && !update.blockReason().equals(object.blockReason))

@@ -130,7 +130,7 @@ final class HoldRules {
     shard.changed(object, Change.Reason.HELD, FREE, quantity, token.token, "");
   }
 
-  /** What best available chose, in the order of the venue. */
+  /** Returns the chosen places, in venue order. */
   private static Selection selection(NaiveEvent event, List<Pick> picks) {
     return Selection.withQuantities(
         event.number,

@@ -91,7 +91,7 @@ final class NaiveBestAvailable {
     return List.of(new Pick(event, area.getFirst().index, wish.count()));
   }
 
-  /** One way of choosing among the objects of a category; null when it finds nothing. */
+  /** Chooses among the objects of a category; null if nothing fits. */
   private interface Way {
     @Nullable List<NaiveObject> choose(List<NaiveObject> ofCategory);
   }

@@ -89,7 +89,7 @@ public final class NaiveEvent implements EventView {
     return shard.isArchived(group());
   }
 
-  /** People of one buyer, held and booked together; nobody is the empty one. */
+  /** Returns a buyer's held and booked places; 0 for the empty buyer. */
   @Override
   public int peopleOf(String buyer) {
     if (buyer.isEmpty()) {
@@ -133,7 +133,7 @@ public final class NaiveEvent implements EventView {
     return people;
   }
 
-  /** Raises the version and states what became of an object. */
+  /** Increments the version and returns the change. */
   Change objectChanged(
       NaiveObject object,
       Change.Reason reason,
@@ -159,18 +159,17 @@ public final class NaiveEvent implements EventView {
         shard.by);
   }
 
-  /** Raises the version and states what became of the event. */
+  /** Increments the version and returns the change. */
   Change eventChanged(Change.EventFact fact) {
     return eventChanged(fact, key);
   }
 
-  /** Raises the version and states what became of the event. */
   Change eventChanged(Change.EventFact fact, String detail) {
     version++;
     return new Change.EventChanged(number, version, fact, detail, shard.by);
   }
 
-  /** Raises the version and states what became of an order. */
+  /** Increments the version and returns the change. */
   Change orderChanged(OrderView order) {
     return orderChanged(order, TicketAction.NONE);
   }
@@ -181,7 +180,6 @@ public final class NaiveEvent implements EventView {
         number, version, order.reference(), order.state(), order.total(), shard.by, action);
   }
 
-  /** What a caller may take now. */
   NaiveSale openTo(ChannelAccess access) {
     return NaiveSale.of(this, access, shard.wallMillis);
   }

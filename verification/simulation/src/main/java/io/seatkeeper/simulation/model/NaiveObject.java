@@ -34,7 +34,7 @@ public final class NaiveObject {
   /** Areas: who has how much, in the order of the first taking. */
   final List<Share> shares = new ArrayList<>();
 
-  /** What one owner has of one allotment: a token's hold (order empty) or an order's booking. */
+  /** One owner's part of one allotment: a token's hold (order empty) or an order's booking. */
   static final class Share {
     final String channel;
     final long token;
@@ -62,7 +62,7 @@ public final class NaiveObject {
     this.forSale = !drawn.isGone();
   }
 
-  /** Where it comes in the order of the drawing. */
+  /** Returns the object's position in chart order. */
   int spot() {
     return event.venue.spotOf(index);
   }
@@ -79,12 +79,11 @@ public final class NaiveObject {
     return drawn;
   }
 
-  /** Whether it has nobody, or for an area: room for one more. */
+  /** An area is free while it has capacity for one more. */
   public boolean isFree() {
     return isArea() ? areaHeld() + areaBooked() < drawn.capacity() : status.equals(FREE);
   }
 
-  /** The tokens that hold some of it. */
   public List<Long> tokens() {
     List<Long> tokens = new ArrayList<>();
     if (token != 0) {
@@ -94,7 +93,6 @@ public final class NaiveObject {
     return tokens;
   }
 
-  /** The orders that booked some of it. */
   public List<String> orders() {
     List<String> orders = new ArrayList<>();
     if (!order.isEmpty()) {
@@ -136,7 +134,7 @@ public final class NaiveObject {
     return sum(share -> !share.isHold());
   }
 
-  /** How much of the area a token holds; for other objects 1 or 0. */
+  /** Returns a token's quantity of an area; 1 or 0 for other objects. */
   public int heldBy(long ofToken) {
     if (!isArea()) {
       return ofToken != 0 && token == ofToken ? 1 : 0;
@@ -144,7 +142,7 @@ public final class NaiveObject {
     return sum(share -> share.isHold() && share.token == ofToken);
   }
 
-  /** How much of the area an order has booked; for other objects 1 or 0. */
+  /** Returns an order's quantity of an area; 1 or 0 for other objects. */
   public int bookedBy(String ofOrder) {
     if (!isArea()) {
       return !ofOrder.isEmpty() && order.equals(ofOrder) ? 1 : 0;

@@ -85,7 +85,7 @@ public final class NaiveShard extends NaiveView {
   int eventsEver;
   int receiptSeries;
 
-  /** What the current request made true so far. */
+  /** The current request's changes so far. */
   private List<Change> changes = new ArrayList<>();
 
   private List<Change> followUps = new ArrayList<>();
@@ -95,10 +95,10 @@ public final class NaiveShard extends NaiveView {
 
   private boolean changing;
 
-  /** Whose key asked for what changes now. */
+  /** The name of the API key behind the current changes. */
   String by = "";
 
-  /** Sets who knows hashes and files. The engine must then apply each request before the model. */
+  /** Once it is set, the engine must apply each request before the model. */
   public void consult(ArchiveOracle archiveOracle) {
     oracle = archiveOracle;
   }
@@ -203,8 +203,8 @@ public final class NaiveShard extends NaiveView {
   }
 
   /**
-   * Every rule of the command is kept, and it is going to change something: the last point at which
-   * it can be refused, because its answer could not be remembered.
+   * Called after validation and before the first change. Rejects the command if its response could
+   * not be cached.
    */
   void aboutToChange() {
     ModelRejection.when(
@@ -212,7 +212,7 @@ public final class NaiveShard extends NaiveView {
     changing = true;
   }
 
-  /** Behaviour never goes back; a version that the model does not know is the end of a trial. */
+  /** The version never decreases; one that the model does not know ends the run. */
   private Outcome switchBehaviour(SwitchBehaviour command) {
     ModelRejection.when(
         command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
@@ -290,14 +290,13 @@ public final class NaiveShard extends NaiveView {
     return event;
   }
 
-  /** The same for a command that a deleted event does not take. */
+  /** Rejects a deleted event as unknown. */
   NaiveEvent livingToChange(int number) {
     NaiveEvent event = toChange(number);
     ModelRejection.when(event.deleted(), Rejection.EVENT_UNKNOWN, number);
     return event;
   }
 
-  /** Whether a reference is that of an order that was opened in an event's group. */
   boolean isOrder(NaiveEvent event, String reference) {
     String group = event.group();
     for (OrderView order : orders) {

@@ -18,7 +18,7 @@ final class NaiveToken {
   boolean ended;
   TokenLifecycle use = TokenLifecycle.NONE;
 
-  /** What it holds, in the order in which it was held; an area keeps its first place. */
+  /** In the order of holding; an area keeps its first position. */
   final List<NaiveObject> held = new ArrayList<>();
 
   NaiveToken(long token, String workspace, String buyer, long deadlineLogMillis) {
@@ -32,7 +32,7 @@ final class NaiveToken {
     held.removeIf(object -> object.heldBy(token) == 0);
   }
 
-  /** What it holds, an event after the other in the order of its first hold there. */
+  /** Lists the holds by event, in the order of each event's first hold. */
   TokenView view() {
     Set<NaiveEvent> events = new LinkedHashSet<>();
     for (NaiveObject object : held) {

@@ -46,10 +46,10 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   int requestCapacity = 2_000_000;
   long requestWindowMillis = 24L * 60 * 60 * 1000;
 
-  /** One answer of the request log, which may be forgotten early if it is light. */
+  /** An entry of the idempotency cache. */
   record Remembered(RequestKey key, Outcome outcome, long logMillis, boolean light) {}
 
-  /** The remembered answer with the same identity, whatever its digest. */
+  /** Returns the cached response with the same identity, whatever its digest. */
   @Nullable Remembered remembered(RequestKey key) {
     for (Remembered old : requestLog) {
       if (old.key().identityHigh() == key.identityHigh()

@@ -259,7 +259,7 @@ final class OrderRules {
     return new Outcome.PaymentRecorded(order.reference(), next);
   }
 
-  /** Whether nothing was taken for the order before, and all that it costs is now. */
+  /** Whether this is the order's first captured payment, and covers its price. */
   private boolean isFirst(RecordPayment command, OrderView order) {
     boolean full =
         command.taken() == 0

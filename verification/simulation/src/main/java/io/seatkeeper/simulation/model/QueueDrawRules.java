@@ -20,7 +20,7 @@ final class QueueDrawRules {
     this.shard = shard;
   }
 
-  /** When time closes an event's draw. */
+  /** Returns the time at which the draw closes; {@code Long.MAX_VALUE} if none is scheduled. */
   static long closing(NaiveEvent event) {
     long opening = SaleRules.opening(event);
     return event.room == null
@@ -31,7 +31,7 @@ final class QueueDrawRules {
         : opening - event.room.plan.drawBeforeMillis();
   }
 
-  /** When time does something to an event's sale next. */
+  /** Returns the earlier of the sale's opening and the draw's closing. */
   static long next(NaiveEvent event) {
     return Math.min(SaleRules.opening(event), closing(event));
   }

@@ -112,7 +112,7 @@ final class ReleaseRules {
     return new Outcome.TokenEnded(freeEverythingHeld(token, Change.Reason.RELEASED));
   }
 
-  /** Frees all that a token holds, in the order in which it was held, and says how much it was. */
+  /** Releases a token's holds, oldest first, and returns the number of objects. */
   int freeEverythingHeld(NaiveToken token, Change.Reason reason) {
     List<NaiveObject> held = List.copyOf(token.held);
     for (NaiveObject object : held) {

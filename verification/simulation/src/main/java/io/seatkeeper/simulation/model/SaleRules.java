@@ -58,7 +58,7 @@ final class SaleRules {
     }
   }
 
-  /** Whoever takes what everybody may take has come in, or brings the code of a presale. */
+  /** With a waiting room, a buyer must have been admitted or have a presale code. */
   void checkLetIn(NaiveEvent event, Caller caller, long token) {
     if (event.room != null && event.room.plan.on() && caller instanceof Caller.Buyer buyer) {
       boolean code = !NaiveSale.windows(event, shard.wallMillis, buyer.codeHash()).isEmpty();
@@ -248,7 +248,7 @@ final class SaleRules {
     }
   }
 
-  /** When an event opens by itself. */
+  /** Returns the scheduled opening; {@code Long.MAX_VALUE} if there is none. */
   static long opening(NaiveEvent event) {
     long announced = event.sale.schedule().onSaleWallMillis();
     return event.sale.state() == SaleState.SCHEDULED && announced > 0 ? announced : Long.MAX_VALUE;

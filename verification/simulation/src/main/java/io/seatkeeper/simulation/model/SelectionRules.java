@@ -93,7 +93,7 @@ final class SelectionRules {
     return picks;
   }
 
-  /** A token holds only in the workspace it was made for; of a known one the shard knows better. */
+  /** A token holds only in its own workspace. A known token's workspace overrides the lease's. */
   void checkWorkspace(TokenLease lease, NaiveEvent event) {
     NaiveToken known = shard.knownToken(lease.token());
     String workspace = known == null ? lease.workspace() : known.workspace;
@@ -121,7 +121,7 @@ final class SelectionRules {
     return object.isArea() || object.event.openTo(access).opens(object.channel);
   }
 
-  /** Whether nobody has it, or an area has room for so many. */
+  /** Rejects a taken object, or an area without capacity for the quantity. */
   static void checkFree(NaiveObject object, int quantity, ChannelAccess access) {
     String label = object.drawn.label();
     if (object.isArea()) {
@@ -154,7 +154,6 @@ final class SelectionRules {
     return List.copyOf(events);
   }
 
-  /** People that picks take in one event. */
   static int peopleOf(List<Pick> picks, NaiveEvent event) {
     int people = 0;
     for (Pick pick : picks) {

@@ -39,10 +39,12 @@ final class StatusRules {
   private final ReleaseRules releaseRules;
   private final SelectionRules selectionRules;
 
-  /** What the steps so far would make of seats. */
+  /** The statuses that seats would have after the steps so far. */
   private final Map<NaiveObject, String> statuses = new HashMap<>();
 
-  /** How many people they take of an area from a token, an order or the free room. */
+  /**
+   * The quantities that those steps take of an area: from a token, an order or its free capacity.
+   */
   private final Map<List<Object>, Long> people = new HashMap<>();
 
   private final Map<NaiveEvent, Set<String>> custom = new HashMap<>();
@@ -202,7 +204,7 @@ final class StatusRules {
         step.access().channelsOnly());
   }
 
-  /** Takes a step; says how many changes that made. */
+  /** Applies a step and returns the number of changes. */
   private int take(ObjectStatusStep step) {
     Pick pick = pick(step);
     NaiveObject object = pick.object();

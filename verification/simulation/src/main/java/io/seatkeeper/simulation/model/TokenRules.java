@@ -96,7 +96,7 @@ final class TokenRules {
         settings.maxExtendedMillis());
   }
 
-  /** Of what a token holds, no more is taken than its open orders leave. */
+  /** Rejects taking held places that the token's open orders need. */
   void checkLeft(NaiveObject object, int quantity, long token) {
     int ordered = 0;
     for (OrderView order : shard.openOrders(token)) {

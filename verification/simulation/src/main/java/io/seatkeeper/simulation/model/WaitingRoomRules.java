@@ -309,7 +309,7 @@ final class WaitingRoomRules {
     return Math.min(lease.deadlineLogMillis(), shard.now + room.plan.insideMillis());
   }
 
-  /** A slip's place in line; null when it is not in line. */
+  /** Returns an entry's position in the queue; null if it is not in the queue. */
   private static @Nullable Long position(NaiveWaitingRoom room, Bytes entry, MerkleProof proof) {
     int number = proof.batch();
     if (number < 0 || number >= room.batches()) {

@@ -52,7 +52,7 @@ record EngineArchiveOracle(SeatEngine engine, ArchiveFiles files) implements Arc
     return Bytes.copyOf(part);
   }
 
-  /** Without content there is no hash. The model's own rule must then refuse the command. */
+  /** Without content there is no hash. The model's own rule must then reject the command. */
   @Override
   public boolean hasCurrentHash(Drop command) {
     Archive current = summary(command);

@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 
 /** The real engine as a {@link SystemUnderTest}. It reads its archives from encoded files. */
 public record EngineUnderTest(SeatEngine engine, ArchiveFiles files) implements SystemUnderTest {
-  /** An engine with nothing in it. */
   public EngineUnderTest() {
     this(new SeatEngine(), new ArchiveFiles());
   }

@@ -16,7 +16,6 @@ public record ModelCheckFailure(int step, List<SimulationStep> steps, List<Strin
     faults = List.copyOf(faults);
   }
 
-  /** The step that failed. */
   public SimulationStep failed() {
     return steps.get(step);
   }

@@ -33,7 +33,7 @@ public final class ModelComparisonRun {
   private final List<Long> hashes = new ArrayList<>();
   private final long hashOfNothing;
 
-  /** A trial of an engine that has nothing in it yet. */
+  /** The engine must be empty. */
   public ModelComparisonRun(SystemUnderTest systemUnderTest, NaiveShard model) {
     this.systemUnderTest = systemUnderTest;
     this.model = model;
@@ -41,7 +41,7 @@ public final class ModelComparisonRun {
     this.hashOfNothing = systemUnderTest.view().stateHash();
   }
 
-  /** Runs a seed's world for a number of commands; null when all is well. */
+  /** Runs a seed's workload; returns null if it passes. */
   public @Nullable ModelCheckFailure run(long seed, int commands) {
     WorkloadGenerator world = new WorkloadGenerator(seed, model);
     if (seed % ONLY_SELLING == 2) {
@@ -101,7 +101,7 @@ public final class ModelComparisonRun {
     return e + (trace.length == 0 ? "" : " at " + trace[0]);
   }
 
-  /** The step, with the hash of its position when it wishes for a checkpoint, or of its archive. */
+  /** Fills in the placeholders of a checkpoint or an archive command. */
   private SimulationStep withRealHash(SimulationStep step) {
     if (!(step.request().command() instanceof Checkpoint wish) || wish.position() > 0) {
       Request filled = systemUnderTest.archives().fillIn(step.request());
@@ -118,7 +118,6 @@ public final class ModelComparisonRun {
         new Request(checkpoint, step.request().key()));
   }
 
-  /** What differs between another shard and the engine of this trial, as they are now. */
   List<String> differences(ShardView other) {
     return ViewComparison.differences(systemUnderTest.view(), other, names.known());
   }
@@ -128,12 +127,11 @@ public final class ModelComparisonRun {
     return Collections.unmodifiableList(steps);
   }
 
-  /** The steps as they were wished for: they can be taken again in another trial. */
+  /** Returns the steps with their placeholders, for replay in another run. */
   public List<SimulationStep> wishes() {
     return Collections.unmodifiableList(wishes);
   }
 
-  /** What the engine answered to each step. */
   public List<ApplyResult> answers() {
     return Collections.unmodifiableList(answers);
   }

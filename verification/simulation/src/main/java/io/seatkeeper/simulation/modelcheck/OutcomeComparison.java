@@ -10,7 +10,6 @@ import java.util.List;
 public final class OutcomeComparison {
   private OutcomeComparison() {}
 
-  /** Adds to {@code faults} what differs. */
   public static void compare(ApplyResult expected, ApplyResult actual, List<String> faults) {
     if (!same(expected.outcome(), actual.outcome())) {
       faults.add(
@@ -30,7 +29,7 @@ public final class OutcomeComparison {
     }
   }
 
-  /** Which field of a malformed command is named, and how, is left to the engine. */
+  /** The detail of a malformed command's rejection is left to the engine. */
   private static boolean same(Outcome expected, Outcome actual) {
     if (expected instanceof Refused(Rejection wanted, String _)
         && wanted == Rejection.MALFORMED_COMMAND) {

@@ -18,7 +18,7 @@ public final class ParallelSeedRunner {
   private final Supplier<SystemUnderTest> newSubject;
 
   /**
-   * A campaign.
+   * Creates a runner.
    *
    * @param commands how many commands each seed runs
    * @param newSubject makes an engine with nothing in it; called from several threads
@@ -28,7 +28,6 @@ public final class ParallelSeedRunner {
     this.newSubject = newSubject;
   }
 
-  /** A seed that failed. */
   public record FailedSeed(long seed, int commands, ModelCheckFailure failure) {}
 
   /**
@@ -57,7 +56,7 @@ public final class ParallelSeedRunner {
     }
   }
 
-  /** Shrinks a failure and says all there is to know: the seed, the step, the command, the log. */
+  /** Shrinks a failure and reports its seed, step, command and log. */
   public String explain(FailedSeed failed, String replay) {
     SeedRun run = new SeedRun(failed.seed(), newSubject);
     ModelCheckFailure smallest = run.shrink(failed.failure());

@@ -34,7 +34,6 @@ public final class RecentIdentifiers {
     return Collections.newSetFromMap(bounded);
   }
 
-  /** Takes note of whom a request names. */
   public void add(Request request) {
     if (request.key() != null) {
       keys.add(request.key());
@@ -57,7 +56,6 @@ public final class RecentIdentifiers {
     buyers.add(lease.buyer());
   }
 
-  /** The latest names. */
   public Names known() {
     return new Names(tokens, keys, buyers);
   }

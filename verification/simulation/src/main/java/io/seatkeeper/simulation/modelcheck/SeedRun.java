@@ -25,7 +25,7 @@ public final class SeedRun {
   private final Supplier<SystemUnderTest> newSubject;
 
   /**
-   * A run.
+   * Creates a run.
    *
    * @param newSubject makes an engine with nothing in it
    */
@@ -34,7 +34,7 @@ public final class SeedRun {
     this.newSubject = newSubject;
   }
 
-  /** Runs the seed's world for a number of commands; null when all is well. */
+  /** Runs the seed's workload; returns null if it passes. */
   public @Nullable ModelCheckFailure run(int commands) {
     ModelComparisonRun trial = new ModelComparisonRun(newSubject.get(), new NaiveShard());
     ModelCheckFailure failure = trial.run(seed, commands);
@@ -117,7 +117,7 @@ public final class SeedRun {
       }
     }
 
-    /** What is written to a log or a trail reads the same again. */
+    /** Outcomes and changes survive encoding and decoding. */
     private static void checkBytes(ApplyResult answer, List<String> faults) {
       byte[] outcome = OutcomeCodec.encode(answer.outcome());
       if (!OutcomeCodec.decode(outcome, 0, outcome.length).equals(answer.outcome())) {

@@ -15,10 +15,10 @@ public final class Shrinker {
   private int attemptsLeft;
 
   /**
-   * A shrinker.
+   * Creates a shrinker.
    *
-   * @param attempt runs steps in a fresh trial
-   * @param attempts how many times at most
+   * @param attempt runs steps on a fresh engine and model
+   * @param attempts the maximum number of runs
    */
   public Shrinker(
       Function<List<SimulationStep>, @Nullable ModelCheckFailure> attempt, int attempts) {

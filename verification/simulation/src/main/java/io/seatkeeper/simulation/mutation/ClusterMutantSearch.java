@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A mutant search that runs cluster simulations of the default size. */
 public final class ClusterMutantSearch implements MutantSearch {
-  /** A hunt; made as a service. */
+  /** Called by the service loader. */
   public ClusterMutantSearch() {}
 
   @Override

@@ -24,7 +24,7 @@ import javax.tools.ToolProvider;
  * @param edits what is replaced, mostly one text
  */
 public record EngineMutant(String name, String what, int seeds, List<Edit> edits) {
-  /** Where core's packages begin below its sources. */
+  /** Core's root package, relative to its source directory. */
   private static final String ROOT = "io/seatkeeper/core/";
 
   public EngineMutant {
@@ -38,7 +38,6 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
    */
   public record Edit(String source, String before, String after) {}
 
-  /** All broken engines there are. */
   public static List<EngineMutant> all() {
     List<EngineMutant> all = new ArrayList<>();
     all.addAll(ExpiryMutants.all());
@@ -48,9 +47,9 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
   }
 
   /**
-   * The broken engine with a name.
+   * Returns the mutant with a name.
    *
-   * @throws IllegalArgumentException when there is none; says which there are
+   * @throws IllegalArgumentException if there is none; lists the known names
    */
   public static EngineMutant named(String name) {
     return all().stream()
@@ -86,8 +85,8 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
   }
 
   /**
-   * Compiles the faulty classes. Whoever puts the folder in front of core's own classes has the
-   * broken engine.
+   * Compiles the mutated classes. Put the folder before core's classes on the class path to use
+   * them.
    *
    * @param coreSources the folder with core's sources, {@code engine/core/src/main/java} of a
    *     checkout
@@ -129,7 +128,6 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
     }
   }
 
-  /** The text of a source file with its faults. */
   String broken(String source, String text) {
     String broken = text;
     for (Edit edit : edits) {
@@ -147,7 +145,6 @@ public record EngineMutant(String name, String what, int seeds, List<Edit> edits
     return broken;
   }
 
-  /** The class path of this program. */
   public static String ownClassPath() {
     return System.getProperty("java.class.path")
         + File.pathSeparator

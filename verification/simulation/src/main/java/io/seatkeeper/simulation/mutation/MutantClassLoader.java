@@ -25,7 +25,7 @@ final class MutantClassLoader extends URLClassLoader {
         EngineMutant.class.getClassLoader());
   }
 
-  /** Gives a hunt on the broken engine in a folder to somebody, for as long as they need it. */
+  /** Passes a search on the mutated classes in a folder to a function, then closes their loader. */
   static <T extends @Nullable Object> T with(Path broken, Function<MutantSearch, T> use) {
     try (MutantClassLoader loader = new MutantClassLoader(broken)) {
       MutantSearch mutantSearch =

@@ -16,10 +16,9 @@ public final class MutantRunner {
   private MutantRunner() {}
 
   /**
-   * Makes a broken engine and runs seeds on it, from the first on, until it is caught.
+   * Compiles a mutant and runs at most {@code seeds} seeds on it, from 1.
    *
-   * @param seeds how many at most
-   * @return what was found, or null when it got away
+   * @return the first failure, or null if the mutant survived
    */
   public static @Nullable Catch hunt(EngineMutant mutant, int seeds) {
     return with(mutant, hunt -> hunt.run(1, seeds));

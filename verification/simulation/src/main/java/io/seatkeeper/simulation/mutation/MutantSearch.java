@@ -17,18 +17,12 @@ public interface MutantSearch {
   @Nullable Catch run(long first, int seeds);
 
   /**
-   * Says all there is to know about a seed that fails, with as few steps as possible.
+   * Returns the report of a failing seed, with minimised steps.
    *
    * @param replay the command that shows it again
    */
   String explain(long seed, String replay);
 
-  /**
-   * A seed that failed.
-   *
-   * @param seed the seed
-   * @param step the step that failed
-   * @param fault the first thing that does not hold
-   */
+  /** A failing seed, with its failing step and first violation. */
   record Catch(long seed, int step, String fault) {}
 }

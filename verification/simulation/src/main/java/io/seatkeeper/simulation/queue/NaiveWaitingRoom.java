@@ -20,7 +20,6 @@ public final class NaiveWaitingRoom implements WaitingRoomView {
   public final List<JoinBatch> batches = new ArrayList<>();
   public final List<AdmittedVisitor> entries = new ArrayList<>();
 
-  /** Whether nothing is left of it. */
   public boolean isUnused() {
     return plan.equals(WaitingRoomSettings.NONE)
         && rule.equals(AdmissionPolicy.MEASURED)

@@ -15,15 +15,14 @@ import java.util.function.Predicate;
  * oldest first.
  */
 public final class CacheEvictionRules {
-  /** The first behaviour version that forgets anything early. */
+  /** The first behaviour version that evicts responses early. */
   public static final int BEHAVIOUR = 6;
 
-  /** How many answers one new answer drives out at most. */
+  /** The maximum number of responses that one new response evicts. */
   public static final int AT_ONCE = 16;
 
   private CacheEvictionRules() {}
 
-  /** Whether the answer to a command may be forgotten early. */
   public static boolean isLight(Command command) {
     return command instanceof HoldObjects
         || command instanceof HoldBestAvailable
@@ -34,7 +33,7 @@ public final class CacheEvictionRules {
         || command instanceof OrderCommand;
   }
 
-  /** Forgets what has to go before one more answer can be remembered. */
+  /** Evicts responses so that one more fits. */
   public static <T> void makeRoom(List<T> requestLog, Predicate<T> light, int capacity) {
     for (int time = 0; time < AT_ONCE && requestLog.size() >= capacity; time++) {
       requestLog.stream().filter(light).findFirst().ifPresent(requestLog::remove);

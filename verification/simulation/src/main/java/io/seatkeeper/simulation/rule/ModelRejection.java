@@ -16,19 +16,17 @@ public final class ModelRejection extends RuntimeException {
     this.refused = refused;
   }
 
-  /** Throws a refusal when {@code broken}. */
   public static void when(boolean broken, Rejection rejection, Object subject) {
     if (broken) {
       throw of(rejection, subject);
     }
   }
 
-  /** The refusal, to be thrown. */
   public static ModelRejection of(Rejection rejection, Object subject) {
     return new ModelRejection(new Refused(rejection, String.valueOf(subject)));
   }
 
-  /** Made only for whoever reads it: nearly every refusal is caught by the model. */
+  /** Built on demand: the model catches nearly every rejection. */
   @Override
   public String getMessage() {
     return refused.explanation();

@@ -27,7 +27,7 @@ final class ChartEditGenerator {
     }
   }
 
-  /** Another drawing of the same house, with at least one object. */
+  /** Returns an edited copy of a venue, with at least one object. */
   static Venue of(SeededRandom random, Venue before) {
     return new ChartEditGenerator(random, before).draw();
   }

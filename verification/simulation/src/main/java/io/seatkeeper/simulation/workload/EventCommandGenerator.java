@@ -63,7 +63,7 @@ final class EventCommandGenerator {
   }
 
   /**
-   * What a shard needs before anything can be sold.
+   * Returns the commands that a shard needs before anything can be sold.
    *
    * @param newest whether the shard takes charts with everything that they can have today
    */
@@ -130,7 +130,7 @@ final class EventCommandGenerator {
     return List.of(new UpdateObjects(number, updates(event)));
   }
 
-  /** Deletes an event, or does something to one that is deleted already, as a rule. */
+  /** Deletes an event, or restores, purges or deletes again one that is deleted. */
   private Command deletion(List<EventView> deleted, int number) {
     if (deleted.isEmpty() || random.chance(40)) {
       return new DeleteEvent(number, random.chance(50));
@@ -153,7 +153,7 @@ final class EventCommandGenerator {
         Bytes.copyOf(Arrays.copyOf(secret, 32)));
   }
 
-  /** Something an organiser writes, and perhaps throws away. */
+  /** Stores a document, and sometimes renames or removes it. */
   private List<Command> papers(String workspace) {
     String name = random.chance(95) ? random.oneOf("drawing/hall", "show/gig") : "Not possible";
     long revision = random.chance(80) ? PaperCommand.ANY_REVISION : random.oneOf(0L, 7L);
@@ -168,7 +168,6 @@ final class EventCommandGenerator {
         : List.of(store, new RemovePaper(workspace, name, -1));
   }
 
-  /** A further key, or one less. */
   private Command key(String workspace) {
     String name = random.oneOf("shop", "office", "door", "secret", "public", "Not Possible", "");
     if (random.chance(45)) {
@@ -250,7 +249,7 @@ final class EventCommandGenerator {
     return commands;
   }
 
-  /** Whether the world stays small with one more event. */
+  /** Whether another event fits within the object limit. */
   boolean hasRoom() {
     return objects() + mostObjects() <= MAX_OBJECTS;
   }
@@ -263,7 +262,7 @@ final class EventCommandGenerator {
     return events.stream().mapToInt(event -> event.venue().objectCount()).sum();
   }
 
-  /** Objects of one event, however often its house is drawn again. */
+  /** Returns the limit on one event's objects, across all chart edits. */
   private int mostObjects() {
     return venueObjects + VenueGenerator.MAX_ABOVE;
   }

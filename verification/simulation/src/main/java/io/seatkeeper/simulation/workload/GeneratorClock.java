@@ -2,9 +2,9 @@ package io.seatkeeper.simulation.workload;
 
 /** The clock that command generators read. */
 public interface GeneratorClock {
-  /** The log's own time: the latest one. */
+  /** Returns the latest log time. */
   long logMillis();
 
-  /** The wall time of those who announce something. */
+  /** Returns the wall time from which organisers schedule sales. */
   long announcedMillis();
 }

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The state visible to command generators, so that their commands have a chance of succeeding. */
 public interface GeneratorContext {
-  /** The behaviour version that the world has come to. */
   int behaviourVersion();
 
   /** All events that are not deleted, by number. */
@@ -20,7 +19,6 @@ public interface GeneratorContext {
   /** The events that can be brought back, by number. */
   List<EventView> deletedEvents();
 
-  /** What is known of a hold token, or null. */
   @Nullable TokenView token(long token);
 
   /** The orders that have something of an event in them, by reference. */
@@ -32,10 +30,8 @@ public interface GeneratorContext {
   /** The newest version of a chart, or null. */
   @Nullable ChartView chart(String workspace, String chart);
 
-  /** Where a placement group is, or null. */
   @Nullable ShardPlacementView placement(String group);
 
-  /** The scene that a model shows. */
   static GeneratorContext of(NaiveShard shard) {
     return new GeneratorContext() {
       @Override

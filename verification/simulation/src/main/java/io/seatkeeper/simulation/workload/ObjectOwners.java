@@ -11,7 +11,6 @@ import java.util.Set;
 final class ObjectOwners {
   private ObjectOwners() {}
 
-  /** A question about one object. */
   interface Wanted {
     boolean test(EventView event, int object);
   }
@@ -20,7 +19,6 @@ final class ObjectOwners {
     return event.venue().areaOf(object) >= 0;
   }
 
-  /** Whether it has nobody, or for an area: room for one more. */
   static boolean isFree(EventView event, int object) {
     return isArea(event, object)
         ? event.areaHeld(object) + event.areaBooked(object)
@@ -28,7 +26,7 @@ final class ObjectOwners {
         : event.statusCode(object) == EventView.FREE && event.venue().spotOf(object) >= 0;
   }
 
-  /** How much of an area a token holds; for other objects 1 or 0. */
+  /** Returns a token's quantity of an area; 1 or 0 for other objects. */
   static int heldBy(EventView event, int object, long token) {
     if (!isArea(event, object)) {
       return token != 0 && event.token(object) == token ? 1 : 0;
@@ -40,7 +38,7 @@ final class ObjectOwners {
     return held;
   }
 
-  /** How much of an area an order has booked; for other objects 1 or 0. */
+  /** Returns an order's quantity of an area; 1 or 0 for other objects. */
   static int bookedBy(EventView event, int object, String order) {
     if (!isArea(event, object)) {
       return !order.isEmpty() && event.order(object).equals(order) ? 1 : 0;
@@ -53,7 +51,6 @@ final class ObjectOwners {
     return booked;
   }
 
-  /** Whether anything of an object is held. */
   static boolean isHeld(EventView event, int object) {
     return isArea(event, object) ? event.areaHeld(object) > 0 : event.token(object) != 0;
   }

@@ -179,7 +179,7 @@ final class OrderCommandGenerator {
         : random.oneOf(types).key();
   }
 
-  /** What comes next for an order, or what does not. */
+  /** Returns the next command for an order, valid or not. */
   private Command step(int event, OrderView order) {
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
     if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {

@@ -32,7 +32,6 @@ final class SaleRuleCommandGenerator {
     this.clock = clock;
   }
 
-  /** The hash of a code that a buyer gives. */
   static String codeHash(SeededRandom random) {
     return random.oneOf(CODES);
   }

@@ -24,7 +24,6 @@ import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 public final class TimeShift {
   private TimeShift() {}
 
-  /** The command with all its deadlines moved. */
   public static Command later(Command command, long millis) {
     if (millis == 0) {
       return command;
@@ -59,7 +58,6 @@ public final class TimeShift {
     };
   }
 
-  /** The answer with its deadline moved. */
   public static Outcome later(Outcome outcome, long millis) {
     return switch (outcome) {
       case ObjectsHeld held ->
@@ -75,12 +73,10 @@ public final class TimeShift {
     };
   }
 
-  /** The same entrance by another lease. */
   public static Enter withLease(Enter enter, TokenLease lease) {
     return new Enter(enter.event(), lease, enter.slip(), enter.proof());
   }
 
-  /** The same wish by another lease. */
   public static HoldBestAvailable withLease(HoldBestAvailable best, TokenLease lease) {
     return new HoldBestAvailable(
         lease,

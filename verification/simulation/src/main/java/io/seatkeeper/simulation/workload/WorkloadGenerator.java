@@ -40,7 +40,7 @@ public final class WorkloadGenerator {
   private final @Nullable SimulatedLogClock clock;
   private boolean archiving = true;
 
-  /** A world in its own shard, with a clock of its own: the same seed gives the same steps. */
+  /** Creates a workload for the model, with its own clock. The same seed gives the same steps. */
   public WorkloadGenerator(long seed, NaiveShard shard) {
     this(new SeededRandom(seed), GeneratorContext.of(shard));
     boolean newest = random.chance(85);
@@ -74,7 +74,7 @@ public final class WorkloadGenerator {
   }
 
   /**
-   * The people of a world whose log and time are somebody else's; {@link #opening} comes first.
+   * Creates a workload for an external log and clock; {@link #opening} comes first.
    *
    * @param objects about how many objects each event has
    */
@@ -96,7 +96,7 @@ public final class WorkloadGenerator {
   }
 
   /**
-   * What a world needs before anything can be sold.
+   * Returns the commands that must be applied before anything can be sold.
    *
    * @param newest whether it begins with the newest behaviour version
    */
@@ -109,7 +109,7 @@ public final class WorkloadGenerator {
     archiving = false;
   }
 
-  /** The next step of a world with a clock of its own; the one before must have been applied. */
+  /** Requires a workload with its own clock. The previous step must have been applied. */
   public SimulationStep next() {
     if (clock == null) {
       throw new IllegalStateException("this world's time is somebody else's");
@@ -119,7 +119,6 @@ public final class WorkloadGenerator {
         clock.index(), clock.statedLogMillis(), clock.wallMillis(), nextRequest());
   }
 
-  /** What somebody asks for next. */
   public Request nextRequest() {
     boolean opening = context.events().isEmpty();
     if (archiving && !opening && waiting.isEmpty()) {
@@ -181,7 +180,7 @@ public final class WorkloadGenerator {
     return generator.fresh(command);
   }
 
-  /** One world in three is about what happens after an event has sold out. */
+  /** One workload in three includes resales; null for the others. */
   private @Nullable ResaleCommandGenerator resales(int objects, GeneratorClock time) {
     return objects % 3 == 0
         ? new ResaleCommandGenerator(random, context, time, waitingRoomCommandGenerator)

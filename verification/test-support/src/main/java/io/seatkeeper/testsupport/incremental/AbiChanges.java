@@ -79,7 +79,6 @@ final class AbiChanges {
     return !everything && types.isEmpty() && words.isEmpty();
   }
 
-  /** Whether no one can say which sources are concerned. */
   boolean concernsAll() {
     return everything;
   }

@@ -32,7 +32,7 @@ record CompiledSources(
    */
   record Source(String stamp, boolean processed, Set<String> classes) implements Serializable {}
 
-  /** What was kept; nothing when that was long ago, or was interrupted. */
+  /** Returns {@link #NONE} if the file is missing, outdated or incomplete. */
   static CompiledSources read(Path file) {
     if (!Files.exists(file)) {
       return NONE;

@@ -27,7 +27,7 @@ record IncrementalModule(String name, Path folder) {
     return folder.resolve(PREPARED).resolve("test-classes");
   }
 
-  /** What the module and its tests use: libraries, and the classes of other modules. */
+  /** Returns the class path of the module and its tests: libraries and other modules' classes. */
   List<Path> libraries() throws IOException {
     String line = Files.readString(folder.resolve(PREPARED).resolve("libraries.txt"), UTF_8);
     return Stream.of(line.strip().split(File.pathSeparator, -1))

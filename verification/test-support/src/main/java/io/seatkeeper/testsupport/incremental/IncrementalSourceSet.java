@@ -30,14 +30,13 @@ import java.util.stream.Stream;
  * @param libraries what the sources use: files, and folders that are up to date
  */
 record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path> libraries) {
-  /** What the modules' annotation processors are for: {@code annotationProcessorPaths}. */
+  /** Matches sources that need the modules' {@code annotationProcessorPaths}. */
   private static final Pattern PROCESSED =
       Pattern.compile("\\bio\\.avaje\\.jsonb\\b|\\borg\\.openjdk\\.jmh\\b");
 
   /** Classes that only the code around them can name. */
   private static final Pattern LOCAL = Pattern.compile("\\$\\d");
 
-  /** Sources that the compiler refuses. */
   static final class Refused extends Exception {
     private static final long serialVersionUID = 1;
     private final List<String> errors;
@@ -55,9 +54,8 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
   /**
    * Brings the classes up to date.
    *
-   * @param used what others see of the classes that these sources may use
-   * @param made what the sources were compiled by, and with
-   * @return the same of their own classes, and how many sources were compiled
+   * @param used the ABIs of the classes that these sources may use
+   * @param made identifies the compiler and libraries; a change recompiles everything
    */
   Compiled compile(Map<String, ClassAbi> used, String made) throws IOException, Refused {
     CompiledSources kept = CompiledSources.read(keptFile());
@@ -74,10 +72,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
     return new Run(CompiledSources.NONE, stamps, used).everything(made);
   }
 
-  /**
-   * @param faces what others see of the classes
-   * @param sources how many sources were compiled
-   */
+  /** The ABIs of the classes, and the number of sources compiled. */
   record Compiled(Map<String, ClassAbi> faces, int sources) {}
 
   private static final class OldClasses extends Exception {
@@ -179,7 +174,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       return known == null ? Set.of() : known.classes();
     }
 
-    /** Compiles sources together, and says what has changed for the others. */
+    /** Compiles sources together, and returns their ABI changes. */
     private AbiChanges compile(Set<String> round) throws IOException, Refused, OldClasses {
       boolean processed = false;
       for (String source : round) {
@@ -209,7 +204,7 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       return note(together, result.classes(), processed);
     }
 
-    /** Notes what the sources became, and says what is different. */
+    /** Records the classes of each source, and returns their ABI changes. */
     private AbiChanges note(
         Set<String> together, Map<String, Set<String>> classes, boolean processed)
         throws IOException {
@@ -288,7 +283,9 @@ record IncrementalSourceSet(List<Path> roots, Path classes, Path work, List<Path
       return found;
     }
 
-    /** Puts the new classes in their places. Without the kept file the next run compiles all. */
+    /**
+     * Moves the new classes into place. Without the state file, the next run compiles everything.
+     */
     private Compiled finish(String made) throws IOException {
       Files.deleteIfExists(keptFile());
       for (String type : old) {

@@ -52,7 +52,6 @@ final class IncrementalTestRunner {
     System.exit(testRunner.run(List.of(arguments[1].split(",", -1))));
   }
 
-  /** A test as somebody named it. */
   private record Named(IncrementalModule module, Path source, String method) {
     /** The class, and the method if there is one. */
     String test() {
@@ -153,7 +152,6 @@ final class IncrementalTestRunner {
     }
   }
 
-  /** Adds a folder of classes and those of the modules that they use. */
   private void need(Path folder, Set<Path> needed) throws IOException {
     for (IncrementalModule module : modules.values()) {
       boolean own = folder.equals(module.classes()) || folder.equals(module.testClasses());
@@ -221,7 +219,7 @@ final class IncrementalTestRunner {
     return exitCode == 0;
   }
 
-  /** What starts tests: not every module has it. */
+  /** Not every module has the JUnit launcher among its dependencies. */
   private Stream<Path> launcher() throws IOException {
     IncrementalModule own =
         new IncrementalModule("test-support", root.resolve("verification/test-support"));

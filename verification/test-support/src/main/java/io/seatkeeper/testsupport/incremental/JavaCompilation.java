@@ -42,9 +42,10 @@ record JavaCompilation(Path classes, Path made, Path generated, List<Path> libra
       Set.of("compiler.err.cant.access", "compiler.err.cant.inherit.from.sealed");
 
   /**
-   * @param classes the names of the new classes, by their source
-   * @param errors what the compiler refuses
-   * @param oldClasses whether it refuses classes instead of sources
+   * The compiler's output.
+   *
+   * @param classes the names of the new classes, by source
+   * @param oldClasses whether stale classes, rather than sources, caused the errors
    */
   record Result(Map<String, Set<String>> classes, List<String> errors, boolean oldClasses) {}
 

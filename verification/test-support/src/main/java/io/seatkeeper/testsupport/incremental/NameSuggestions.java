@@ -22,7 +22,7 @@ final class NameSuggestions {
         .toList();
   }
 
-  /** How many letters differ; a part of a name is as close as can be. */
+  /** Returns the edit distance; 0 for a substring. */
   private static int distance(String wanted, String name) {
     if (name.contains(wanted)) {
       return 0;

@@ -117,7 +117,6 @@ final class PomFile {
     }
   }
 
-  /** The elements in the project's element of that name. */
   private static Stream<Element> below(Element parent, String name) {
     return children(parent).filter(one -> one.getTagName().equals(name)).flatMap(PomFile::children);
   }

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 record StaleJarWarning(Path root, List<Path> modules) {
   private static final Pattern STARTED = Pattern.compile("\"(?:server|distribution)/target");
 
-  /** What is to be said before a test that starts it. */
   Optional<String> warning(Path test) throws IOException {
     if (!STARTED.matcher(Files.readString(test, UTF_8)).find()) {
       return Optional.empty();
