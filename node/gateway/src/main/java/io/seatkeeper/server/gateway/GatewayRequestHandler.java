@@ -103,15 +103,15 @@ final class GatewayRequestHandler implements RequestListener {
     this.joining = new ConcurrencyBudget(config.bounds().joinsWaiting());
     this.bodyBytes = new BodyBudget(config.bounds().bodyBytes());
     this.watchers = new ConcurrencyBudget(config.watchers());
-    metricRegistry.gauge("live", "0 while the process ends itself", () -> 1);
-    metricRegistry.gauge("gateway.nodes.ready", "Data nodes that take requests", nodes::ready);
-    metricRegistry.gauge("gateway.nodes", "Data nodes it was told of", nodes.all()::size);
+    metricRegistry.gauge("live", "1 while the gateway is running", () -> 1);
+    metricRegistry.gauge("gateway.nodes.ready", "Data nodes that are ready", nodes::ready);
+    metricRegistry.gauge("gateway.nodes", "Configured data nodes", nodes.all()::size);
     metricRegistry.gauge(
         "gateway.retries", "Requests sent to another data node after one was lost", retries::sum);
-    metricRegistry.gauge("watchers", "Connections that watch an event", watchers::used);
-    metricRegistry.gauge("http.in.progress", "Requests begun and not answered", inProgress::used);
+    metricRegistry.gauge("watchers", "Open live feed connections", watchers::used);
+    metricRegistry.gauge("http.in.progress", "Requests in progress", inProgress::used);
     metricRegistry.gauge(
-        "http.joining", "People who wait for their place in a line", joining::used);
+        "http.joining", "Queue join requests in progress", joining::used);
     AdaptiveAdmission.watch(metricRegistry, admission, measured);
     metricRegistry.refusals("requests-in-progress", inProgress::refused);
     metricRegistry.refusals("joins-waiting", joining::refused);

@@ -76,7 +76,7 @@ public final class GatewayServer implements AutoCloseable {
     if (certificates != null) {
       metricRegistry.gauge(
           "certificate.expiry.timestamp.seconds",
-          "When the first certificate in use towards data nodes expires, authorities included",
+          "Earliest expiry of the certificates for data node connections, including CAs",
           () -> certificates.firstExpiry().toEpochMilli() / 1000.0);
     }
     List<TlsPort> others = new ArrayList<>();
