@@ -41,6 +41,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.simulation.placement.ShardPlacementRules;
 import io.seatkeeper.simulation.rule.ArchiveOracle;
 import io.seatkeeper.simulation.rule.CacheEvictionRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
@@ -77,7 +78,7 @@ public final class NaiveShard extends NaiveView {
   final TicketRules ticketRules =
       new TicketRules(this, releaseRules, listRules, orderRules.correctionRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
-  private final ShardPlacementRules placementRules = new ShardPlacementRules(this);
+  private final ShardPlacementRules placementRules = new ShardPlacementRules(this::aboutToChange);
   final ArchiveRules archiveRules = new ArchiveRules(this);
   ArchiveOracle oracle = ArchiveOracle.PLACEHOLDERS;
   int firstEvent = 1;

@@ -1,4 +1,4 @@
-package io.seatkeeper.simulation.model;
+package io.seatkeeper.simulation.placement;
 
 import io.seatkeeper.core.command.Command.AbandonMove;
 import io.seatkeeper.core.command.Command.BeginMove;
@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Model rules for assigning placement groups to shards. */
-final class ShardPlacementRules {
+public final class ShardPlacementRules {
   private static final String GROUP = "[a-z0-9][a-z0-9_-]{0,63}";
   private static final String SHARD = "[a-z0-9][a-z0-9-]{0,31}";
 
-  private final NaiveShard shard;
+  private final Runnable beginChange;
   private final SortedMap<String, Placement> placements = new TreeMap<>();
 
   /** One group: where it is, where it goes, and which epochs it was given so far. */
@@ -39,11 +39,12 @@ final class ShardPlacementRules {
     }
   }
 
-  ShardPlacementRules(NaiveShard shard) {
-    this.shard = shard;
+  /** {@code beginChange} runs before each change, and may still reject the command. */
+  public ShardPlacementRules(Runnable beginChange) {
+    this.beginChange = beginChange;
   }
 
-  Outcome apply(PlacementCommand command) {
+  public Outcome apply(PlacementCommand command) {
     return switch (command) {
       case PlaceGroup place -> place(place);
       case BeginMove begin -> begin(begin);
@@ -56,7 +57,7 @@ final class ShardPlacementRules {
     checkNames(command.group(), command.shard());
     Placement placement = placements.get(command.group());
     if (placement == null) {
-      shard.aboutToChange();
+      beginChange.run();
       placement = new Placement(command.shard());
       placements.put(command.group(), placement);
     }
@@ -71,7 +72,7 @@ final class ShardPlacementRules {
       ModelRejection.when(
           placement.on.equals(command.toShard()), Rejection.GROUP_THERE_ALREADY, command.group());
 
-      shard.aboutToChange();
+      beginChange.run();
       placement.movingTo = command.toShard();
       placement.lastEpoch++;
     }
@@ -83,7 +84,7 @@ final class ShardPlacementRules {
     Placement placement = placed(command.group());
     String to = placement.movingTo;
     if (to != null && placement.movesAt(command.epoch())) {
-      shard.aboutToChange();
+      beginChange.run();
       placement.on = to;
       placement.epoch = command.epoch();
       placement.movingTo = null;
@@ -98,7 +99,7 @@ final class ShardPlacementRules {
   private Outcome abandon(AbandonMove command) {
     Placement placement = placed(command.group());
     if (placement.movesAt(command.epoch())) {
-      shard.aboutToChange();
+      beginChange.run();
       placement.movingTo = null;
     }
     ModelRejection.when(
@@ -123,12 +124,12 @@ final class ShardPlacementRules {
     ModelRejection.when(!shard.matches(SHARD), Rejection.MALFORMED_COMMAND, "shard");
   }
 
-  @Nullable ShardPlacementView view(String group) {
+  public @Nullable ShardPlacementView view(String group) {
     Placement placement = placements.get(group);
     return placement == null ? null : view(group, placement);
   }
 
-  List<ShardPlacementView> views() {
+  public List<ShardPlacementView> views() {
     List<ShardPlacementView> views = new ArrayList<>();
     placements.forEach((group, placement) -> views.add(view(group, placement)));
     return views;
