@@ -1,14 +1,12 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.charts.DemoArena;
-import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.LocalCluster;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,36 +80,34 @@ public final class ClusterSizeBenchCommand implements Callable<Integer> {
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
     NumberBounds.check("--seconds", seconds, 1, 86_400);
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      byte[] drawing = drawing();
-      ClusterSizeBench.Options options =
-          new ClusterSizeBench.Options(fans, turns, warmSeconds, seconds);
-      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-nodes-"));
-      long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder.path());
-      List<LocalCluster> clusters =
-          List.of(start(cleanup, folder.path(), 1), start(cleanup, folder.path(), nodes));
-      ClusterSizeReport report =
-          new ClusterSizeBench(
-                  clusters, drawing, options, ClusterSizeBench::processorTime, System.out::println)
-              .measure(diskWritesPerSecond);
-      System.out.println(report.text());
-      System.out.println(report.json());
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    return NodeLauncher.runCommand("seatkeeper-nodes-", this::measure);
+  }
+
+  private int measure(NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
+    byte[] drawing = drawing();
+    ClusterSizeBench.Options options =
+        new ClusterSizeBench.Options(fans, turns, warmSeconds, seconds);
+    long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
+    List<LocalCluster> clusters =
+        List.of(start(launcher, 1), start(launcher, nodes));
+    ClusterSizeReport report =
+        new ClusterSizeBench(
+                clusters, drawing, options, ClusterSizeBench::processorTime, System.out::println)
+            .measure(diskWritesPerSecond);
+    System.out.println(report.text());
+    System.out.println(report.json());
+    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 
   /** One after the other: the next one looks for ports that are free while this one has its own. */
-  private static LocalCluster start(ShutdownCleanup cleanup, Path folder, int count)
+  private static LocalCluster start(NodeLauncher launcher, int count)
       throws IOException, InterruptedException {
     System.out.println("Starting " + count + (count == 1 ? " node ..." : " nodes ..."));
     LocalCluster cluster =
-        cleanup.add(
-            LocalCluster.in(
-                new LocalCluster.Options(
-                    count, 1, false, FreePort.any(), folder.resolve("of-" + count)),
-                System.out::println));
+        launcher
+            .inSubfolder("of-" + count)
+            .prepareCluster(count, 1, ClusterProcessFactory.PROCESSES, System.out::println);
     cluster.start();
     return cluster;
   }

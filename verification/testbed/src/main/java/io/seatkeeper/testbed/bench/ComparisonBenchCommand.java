@@ -7,14 +7,11 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.comparison.BenchWorkload;
 import io.seatkeeper.testbed.comparison.BenchmarkedSystemKind;
 import io.seatkeeper.testbed.comparison.ComparisonBench;
 import io.seatkeeper.testbed.comparison.ComparisonReport;
-import io.seatkeeper.testbed.load.OnSaleException;
-import java.io.IOException;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,25 +140,24 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
             onSchedule,
             askLeader,
             earlier == null ? ProgramClasspath.STARTERS : ProgramClasspath.at(earlier));
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-disk-"));
-      long before = FsyncProbe.durableWritesPerSecond(folder.path());
-      ComparisonReport report = new ComparisonBench(options, System.out::println).measure(cleanup);
-      long after = FsyncProbe.durableWritesPerSecond(folder.path());
-      System.out.println(report.text());
-      System.out.printf(
-          Locale.ROOT,
-          "%n%d cores, shared with the clients; the disk makes %,d to %,d small writes a second"
-              + " durable%n",
-          Runtime.getRuntime().availableProcessors(),
-          Math.min(before, after),
-          Math.max(before, after));
-      if (json != null) {
-        Files.writeString(json, report.json() + "\n", UTF_8);
-      }
-      return ExitCode.WELL;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    return NodeLauncher.runCommand(
+        "seatkeeper-disk-",
+        launcher -> {
+          long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
+          ComparisonReport report = new ComparisonBench(options, System.out::println).measure(launcher.cleanup());
+          long after = FsyncProbe.durableWritesPerSecond(launcher.folder());
+          System.out.println(report.text());
+          System.out.printf(
+              Locale.ROOT,
+              "%n%d cores, shared with the clients; the disk makes %,d to %,d small writes a second"
+                  + " durable%n",
+              Runtime.getRuntime().availableProcessors(),
+              Math.min(before, after),
+              Math.max(before, after));
+          if (json != null) {
+            Files.writeString(json, report.json() + "\n", UTF_8);
+          }
+          return ExitCode.WELL;
+        });
   }
 }

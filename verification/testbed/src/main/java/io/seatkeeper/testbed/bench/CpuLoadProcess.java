@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -48,8 +48,7 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
 
   static List<String> command(List<String> prefix) {
     List<String> command = new ArrayList<>(prefix);
-    command.addAll(NodeProcess.javaCommand());
-    command.set(command.size() - 1, CpuLoadProcess.class.getName());
+    command.addAll(NodeLauncher.javaCommand(CpuLoadProcess.class));
     return command;
   }
 

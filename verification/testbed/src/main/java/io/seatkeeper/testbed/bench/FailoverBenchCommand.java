@@ -1,13 +1,11 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.LocalCluster;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -73,23 +71,20 @@ public final class FailoverBenchCommand implements Callable<Integer> {
     NumberBounds.check("--runs", runs, 1, 1_000);
     NumberBounds.check("--nodes", nodes, 3, 9);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
+    return NodeLauncher.runCommand("seatkeeper-failover-", this::measure);
+  }
+
+  private int measure(NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
     Consumer<String> progress = json ? System.err::println : System.out::println;
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-failover-"));
-      long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder.path());
-      LocalCluster cluster =
-          cleanup.add(
-              LocalCluster.in(
-                  new LocalCluster.Options(nodes, 1, false, FreePort.any(), folder.path()),
-                  progress));
-      progress.accept("Starting " + nodes + " nodes ...");
-      cluster.start();
-      FailoverReport report =
-          FailoverBench.measure(cluster, runs, freeze, warmSeconds, diskWritesPerSecond, progress);
-      System.out.println(json ? report.json() : report.text());
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
+    LocalCluster cluster =
+        launcher.prepareCluster(nodes, 1, ClusterProcessFactory.PROCESSES, progress);
+    progress.accept("Starting " + nodes + " nodes ...");
+    cluster.start();
+    FailoverReport report =
+        FailoverBench.measure(cluster, runs, freeze, warmSeconds, diskWritesPerSecond, progress);
+    System.out.println(json ? report.json() : report.text());
+    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 }

@@ -1,14 +1,11 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -79,36 +76,33 @@ public final class MetricsBenchCommand implements Callable<Integer> {
     NumberBounds.check("--connections", connections, 1, 5_000);
     NumberBounds.check("--node-core", nodeCore, 0, 1_023);
     NumberBounds.check("--load-core", loadCore, 0, 1_023);
-    Consumer<String> progress = System.out::println;
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      int cores = Runtime.getRuntime().availableProcessors();
-      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-metrics-"));
-      long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(folder.path());
-      new PinnedCpuCore(loadCore).keepThisProcess();
-      MetricsBenchNode on = cleanup.add(start(folder.path(), "on", true));
-      MetricsBenchNode off = cleanup.add(start(folder.path(), "off", false));
-      for (MetricsBenchNode each : List.of(on, off)) {
-        progress.accept("Warming up for " + warmSeconds + " s ...");
-        each.warm(warmSeconds);
-      }
-      List<MetricsOverheadReport.Pair> measured =
-          new MetricsBench(on, off, progress).measure(pairs);
-      MetricsOverheadReport report =
-          new MetricsOverheadReport(cores, diskWritesPerSecond, measured);
-      System.out.println(report.text());
-      System.out.println(report.json());
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    return NodeLauncher.runCommand("seatkeeper-metrics-", this::measure);
   }
 
-  private MetricsBenchNode start(Path folder, String name, boolean metered)
+  private int measure(NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
+    Consumer<String> progress = System.out::println;
+    int cores = Runtime.getRuntime().availableProcessors();
+    long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
+    new PinnedCpuCore(loadCore).keepThisProcess();
+    MetricsBenchNode on = start(launcher.inSubfolder("on"), true);
+    MetricsBenchNode off = start(launcher.inSubfolder("off"), false);
+    for (MetricsBenchNode each : List.of(on, off)) {
+      progress.accept("Warming up for " + warmSeconds + " s ...");
+      each.warm(warmSeconds);
+    }
+    List<MetricsOverheadReport.Pair> measured =
+        new MetricsBench(on, off, progress).measure(pairs);
+    MetricsOverheadReport report =
+        new MetricsOverheadReport(cores, diskWritesPerSecond, measured);
+    System.out.println(report.text());
+    System.out.println(report.json());
+    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
+  }
+
+  private MetricsBenchNode start(NodeLauncher launcher, boolean metered)
       throws OnSaleException, IOException, InterruptedException {
     return MetricsBenchNode.start(
-        folder.resolve(name),
-        metered,
-        new PinnedCpuCore(nodeCore),
-        new MetricsBenchNode.Load(connections, seconds));
+        launcher, metered, new PinnedCpuCore(nodeCore), connections, seconds);
   }
 }

@@ -3,20 +3,17 @@ package io.seatkeeper.testbed.bench;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.bench.OverloadReport.Storm;
-import io.seatkeeper.testbed.cluster.KeysFile;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.harness.ThreadStatistics;
+import io.seatkeeper.testbed.harness.BenchNode;
+import io.seatkeeper.testbed.harness.CpuMeter;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OpenLoopLoadGenerator;
 import io.seatkeeper.testbed.load.OpenLoopStatistics;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
@@ -45,10 +42,9 @@ final class OverloadBench {
   private static final int BEST_SECONDS = 5;
   private static final int CALM_SECONDS = 10;
   private static final double CALM = 0.25;
-  private static final String HEAP_MEGABYTES = "2048";
 
   private final Options options;
-  private final Path folder;
+  private final NodeLauncher launcher;
   private final Consumer<String> progress;
 
   /**
@@ -76,37 +72,27 @@ final class OverloadBench {
    *
    * @param progress is told what happens, a line each
    */
-  OverloadBench(Options options, Path folder, Consumer<String> progress) {
+  OverloadBench(Options options, NodeLauncher launcher, Consumer<String> progress) {
     this.options = options;
-    this.folder = folder;
+    this.launcher = launcher;
     this.progress = progress;
   }
 
-  /**
-   * Measures.
-   *
-   * @param cleanup ends what this starts when the program is told to stop
-   * @throws OnSaleException when the node does not do what it is told
-   */
-  OverloadReport measure(ShutdownCleanup cleanup)
-      throws OnSaleException, IOException, InterruptedException {
+  OverloadReport measure() throws OnSaleException, IOException, InterruptedException {
     int cores = Runtime.getRuntime().availableProcessors();
     new PinnedCpuCore(options.loadCore()).keepThisProcess();
-    try (NodeProcess node = start()) {
-      if (!options.compete()) {
-        return measure(cores, node, () -> 0);
-      }
-      CpuLoadProcess competing =
-          cleanup.add(CpuLoadProcess.start(new PinnedCpuCore(options.nodeCore()).prefix()));
-      OverloadReport report = measure(cores, node, competing::share);
-      competing.close();
-      return report;
+    List<String> onNodeCore = new PinnedCpuCore(options.nodeCore()).prefix();
+    BenchNode node = launcher.startNode(onNodeCore, "-Xmx2048m", "");
+    DoubleSupplier competingShare = () -> 0;
+    if (options.compete()) {
+      competingShare = launcher.cleanup().add(CpuLoadProcess.start(onNodeCore))::share;
     }
+    return measure(cores, node.process(), node.secretKey(), competingShare);
   }
 
-  private OverloadReport measure(int cores, NodeProcess node, DoubleSupplier competingShare)
+  private OverloadReport measure(
+      int cores, NodeProcess node, String key, DoubleSupplier competingShare)
       throws OnSaleException, IOException, InterruptedException {
-    String key = KeysFile.secretKey(folder.resolve("keys"));
     try (EventSetup setup = new EventSetup(node.url(), key)) {
       setup.importDrawing(CHART, BenchmarkVenue.drawing("House", PLACES));
     }
@@ -140,15 +126,13 @@ final class OverloadBench {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds());
     double compiling = 1;
     while (compiling > WARM_SHARE && System.nanoTime() - endNanos < 0) {
-      long beganNanos = System.nanoTime();
-      ThreadStatistics before = new ThreadStatistics(List.of(node.pid()));
+      CpuMeter meter = new CpuMeter(List.of(node.pid()));
       generator.serve(FEW_AT_ONCE, WARM_SECONDS);
       double best = generator.serve(WARM_AT_ONCE, WARM_SECONDS).seatsPerSecond();
       generator.come(3 * best / SEATS_EACH, WARM_SECONDS, seats(best, WARM_SECONDS));
       generator.settle();
       generator.endShows();
-      Duration compiled = new ThreadStatistics(List.of(node.pid())).compilingSince(before);
-      compiling = (double) compiled.toNanos() / (System.nanoTime() - beganNanos);
+      compiling = meter.compilingShare();
     }
     progress.accept(
         "The JIT compilers last took " + Math.round(100 * compiling) + " % of the node's core.");
@@ -191,17 +175,5 @@ final class OverloadBench {
 
   private static long seats(double perSecond, int seconds) {
     return (long) (perSecond * seconds);
-  }
-
-  private NodeProcess start() throws IOException, InterruptedException {
-    return NodeProcess.start(
-        folder.resolve("node.log"),
-        new NodeProcess.Surroundings(
-            new PinnedCpuCore(options.nodeCore()).prefix(),
-            Map.of("JDK_JAVA_OPTIONS", "-Xmx" + HEAP_MEGABYTES + "m")),
-        List.of(
-            "--data", folder.resolve("data").toString(),
-            "--port", "0",
-            "--keys-file", folder.resolve("keys").toString()));
   }
 }

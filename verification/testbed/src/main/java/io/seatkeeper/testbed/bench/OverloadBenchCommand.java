@@ -1,10 +1,8 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -97,17 +95,17 @@ public final class OverloadBenchCommand implements Callable<Integer> {
     NumberBounds.check("--seconds", seconds, 1, 3_600);
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--connections", connections, 1, 1_000_000);
+    return NodeLauncher.runCommand("seatkeeper-overload-", this::measure);
+  }
+
+  private int measure(NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
     Consumer<String> progress = json ? System.err::println : System.out::println;
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-overload-"));
-      OverloadBench.Options options =
-          new OverloadBench.Options(
-              nodeCore, loadCore, warmSeconds, seconds, turns, connections, compete);
-      OverloadReport report = new OverloadBench(options, folder.path(), progress).measure(cleanup);
-      System.out.println(json ? report.json() : report.text());
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    OverloadBench.Options options =
+        new OverloadBench.Options(
+            nodeCore, loadCore, warmSeconds, seconds, turns, connections, compete);
+    OverloadReport report = new OverloadBench(options, launcher, progress).measure();
+    System.out.println(json ? report.json() : report.text());
+    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 }

@@ -1,19 +1,37 @@
 package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.BaselineHttpPeer;
+import io.seatkeeper.testbed.harness.BenchNode;
+import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
+import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Measures queue joins and polls on a node, alternating with a baseline handler. */
 final class QueueBench {
+  private static final String EVENT = "line";
+  private static final Duration UNTIL_SALE = Duration.ofHours(12);
+  private static final Duration SESSION = Duration.ofMinutes(10);
+  private static final Pattern LOG_INDEX =
+      Pattern.compile("(?m)^seatkeeper_log_index\\{[^}]*} ([0-9.E+]+)$");
+
   private final Options options;
   private final Consumer<String> progress;
 
@@ -40,22 +58,25 @@ final class QueueBench {
     this.progress = progress;
   }
 
-  /**
-   * Measures.
-   *
-   * @param folder an empty one for all that is its own
-   * @param cleanup gets what must be ended
-   * @throws IOException when a server does something else than it is asked for
-   */
-  QueueBenchReport measure(Path folder, ShutdownCleanup cleanup)
+  QueueBenchReport measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
     progress.accept("Starting a node and the bare handler ...");
-    QueueBenchNode node = cleanup.add(QueueBenchNode.start(folder));
+    // All clients share one address.
+    BenchNode node = launcher.startNode(List.of(), "-Xmx1g", "http:\n  live-address-requests: 0\n");
+    try (EventSetup setup = node.openSetup()) {
+      setup.importDrawing(EVENT, DemoArena.drawing());
+      setup.createEvent(EVENT, EVENT, "Line", true);
+      setup.openWaitingRoom(EVENT, UNTIL_SALE.multipliedBy(2), Duration.ofMinutes(2), SESSION);
+      setup.announce(EVENT, Instant.now().plus(UNTIL_SALE));
+    }
+    URI url = node.process().url();
+    Path folder = launcher.folder();
+    ShutdownCleanup cleanup = launcher.cleanup();
     try (QueueLoadGenerator atNode =
         new QueueLoadGenerator(
-            node.address(),
+            new InetSocketAddress(url.getHost(), url.getPort()),
             node.process().pid(),
-            QueueBenchNode.EVENT,
+            EVENT,
             options.clients(),
             options.joiners())) {
       atNode.run(true, options.warmSeconds());
@@ -74,7 +95,7 @@ final class QueueBench {
           new QueueLoadGenerator(
               BaselineHttpPeer.addressOf(port),
               bare.pid(),
-              QueueBenchNode.EVENT,
+              EVENT,
               options.clients(),
               options.clients())) {
         atBare.run(true, options.warmSeconds());
@@ -85,10 +106,10 @@ final class QueueBench {
   }
 
   private QueueBenchReport measure(
-      QueueBenchNode node, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
+      BenchNode node, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
       throws IOException, InterruptedException {
-    long heapBytes = node.heapBytes();
-    long logEntries = node.logEntries();
+    long heapBytes = NodeMemoryProbe.liveHeapBytes(node.process().pid());
+    long logEntries = readLogIndex(node);
     long joinedBefore = atNode.joined();
     QueueBenchReport.Pair looks = inTurn("look", false, atNode, atBare);
     QueueBenchReport.Pair joins = inTurn("join", true, atNode, atBare);
@@ -100,20 +121,30 @@ final class QueueBench {
         looks,
         new QueueBenchReport.Growth(
             atNode.joined() - joinedBefore,
-            node.heapBytes() - heapBytes,
-            node.logEntries() - logEntries));
+            NodeMemoryProbe.liveHeapBytes(node.process().pid()) - heapBytes,
+            readLogIndex(node) - logEntries));
   }
 
   private QueueBenchReport.Pair inTurn(
       String what, boolean join, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
       throws IOException {
     progress.accept("People " + what + " ...");
-    List<QueueLoadGenerator.Window> ofNode = new ArrayList<>();
-    List<QueueLoadGenerator.Window> ofBare = new ArrayList<>();
+    List<Measurement> ofNode = new ArrayList<>();
+    List<Measurement> ofBare = new ArrayList<>();
     for (int window = 0; window < options.windows(); window++) {
       ofNode.add(atNode.run(join, options.seconds()));
       ofBare.add(atBare.run(join, options.seconds()));
     }
     return new QueueBenchReport.Pair(ofNode, ofBare);
+  }
+
+  private static long readLogIndex(BenchNode node) throws IOException, InterruptedException {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      Matcher index = LOG_INDEX.matcher(node.scrapeMetrics(client));
+      if (!index.find()) {
+        throw new IOException("the node does not say how long its log is");
+      }
+      return (long) Double.parseDouble(index.group(1));
+    }
   }
 }

@@ -1,10 +1,8 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -87,18 +85,18 @@ public final class QueueBenchCommand implements Callable<Integer> {
     NumberBounds.check("--windows", windows, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 1, 3_600);
     NumberBounds.check("--people", people, 1, 100_000_000);
+    return NodeLauncher.runCommand("seatkeeper-line-", this::measure);
+  }
+
+  private int measure(NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
     Consumer<String> progress = json ? System.err::println : System.out::println;
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-line-"));
-      QueueBenchReport report =
-          new QueueBench(
-                  new QueueBench.Options(clients, joiners, seconds, windows, warmSeconds, people),
-                  progress)
-              .measure(folder.path(), cleanup);
-      System.out.println(json ? report.json() : report.text());
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    QueueBenchReport report =
+        new QueueBench(
+                new QueueBench.Options(clients, joiners, seconds, windows, warmSeconds, people),
+                progress)
+            .measure(launcher);
+    System.out.println(json ? report.json() : report.text());
+    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 }

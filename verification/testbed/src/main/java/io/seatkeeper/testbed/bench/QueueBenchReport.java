@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
+import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -12,15 +13,15 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
   static final double LOOKS_WANTED = 0.8;
 
   /** Windows of both servers. */
-  record Pair(List<QueueLoadGenerator.Window> node, List<QueueLoadGenerator.Window> bare) {
+  record Pair(List<Measurement> node, List<Measurement> bare) {
     Pair {
       node = List.copyOf(node);
       bare = List.copyOf(bare);
     }
 
     double share() {
-      return median(node, QueueLoadGenerator.Window::perSecond)
-          / median(bare, QueueLoadGenerator.Window::perSecond);
+      return median(node, Measurement::perSecond)
+          / median(bare, Measurement::perSecond);
     }
   }
 
@@ -32,7 +33,7 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
   record Growth(long people, long heapBytes, long logEntries) {}
 
   private static double median(
-      List<QueueLoadGenerator.Window> windows, ToDoubleFunction<QueueLoadGenerator.Window> figure) {
+      List<Measurement> windows, ToDoubleFunction<Measurement> figure) {
     return Median.of(windows.stream().map(figure::applyAsDouble).toList());
   }
 
@@ -57,12 +58,12 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
         "%s: %,.0f a second (p50 %.1f ms, p99 %.1f ms, %.1f µs of processor time each); the bare"
             + " handler %,.0f (%.1f µs): %.2f of it, wanted are %.1f%n",
         what,
-        median(pair.node(), QueueLoadGenerator.Window::perSecond),
-        median(pair.node(), QueueLoadGenerator.Window::p50Millis),
-        median(pair.node(), QueueLoadGenerator.Window::p99Millis),
-        median(pair.node(), QueueLoadGenerator.Window::serverMicros),
-        median(pair.bare(), QueueLoadGenerator.Window::perSecond),
-        median(pair.bare(), QueueLoadGenerator.Window::serverMicros),
+        median(pair.node(), Measurement::perSecond),
+        median(pair.node(), Measurement::p50Millis),
+        median(pair.node(), Measurement::p99Millis),
+        median(pair.node(), Measurement::serverMicros),
+        median(pair.bare(), Measurement::perSecond),
+        median(pair.bare(), Measurement::serverMicros),
         pair.share(),
         wanted);
   }
@@ -81,12 +82,12 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
 
   private static JsonObject json(Pair pair) {
     return new JsonObject()
-        .put("perSecond", Math.round(median(pair.node(), QueueLoadGenerator.Window::perSecond)))
-        .put("p50Ms", median(pair.node(), QueueLoadGenerator.Window::p50Millis))
-        .put("p99Ms", median(pair.node(), QueueLoadGenerator.Window::p99Millis))
-        .put("serverMicros", median(pair.node(), QueueLoadGenerator.Window::serverMicros))
-        .put("bareMicros", median(pair.bare(), QueueLoadGenerator.Window::serverMicros))
-        .put("barePerSecond", Math.round(median(pair.bare(), QueueLoadGenerator.Window::perSecond)))
+        .put("perSecond", Math.round(median(pair.node(), Measurement::perSecond)))
+        .put("p50Ms", median(pair.node(), Measurement::p50Millis))
+        .put("p99Ms", median(pair.node(), Measurement::p99Millis))
+        .put("serverMicros", median(pair.node(), Measurement::serverMicros))
+        .put("bareMicros", median(pair.bare(), Measurement::serverMicros))
+        .put("barePerSecond", Math.round(median(pair.bare(), Measurement::perSecond)))
         .put("share", Math.round(pair.share() * 1000) / 1000.0);
   }
 }

@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.seatkeeper.testbed.harness.ClosedLoopDriver;
 import io.seatkeeper.testbed.harness.ProcessorTime;
-import io.seatkeeper.testbed.load.NonBlockingConnectionPool;
 import io.seatkeeper.testbed.load.PaddedNumber;
 import io.seatkeeper.testbed.load.RawHttpResponse;
 import java.io.IOException;
@@ -12,51 +12,36 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Closed-loop clients that join or poll one queue, each on a persistent connection. All run on the
  * calling thread; each sends its next request as soon as it has a response.
  */
 final class QueueLoadGenerator
-    implements AutoCloseable, NonBlockingConnectionPool.Listener<QueueLoadGenerator.Person> {
+    implements AutoCloseable, ClosedLoopDriver.Workload<QueueLoadGenerator.Person> {
   /** People join several at a time: until all are under way nothing counts. */
   private static final long RAMP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(30);
-  private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);
   private static final int SLIP_CHARACTERS = 43;
   private static final int NUMBER_DIGITS = 18;
 
   private final ProcessorTime processorTime;
   private final RawHttpResponse answer = new RawHttpResponse();
-  private final NonBlockingConnectionPool<Person> pool;
+  private final ClosedLoopDriver<Person> driver;
   private final List<Person> people = new ArrayList<>();
   private final int lookers;
   private final ByteBuffer look;
   private final ByteBuffer join;
   private final int slipAt;
-  private Histogram micros = new Histogram(LONGEST_MICROS, 3);
   private boolean joining;
   private boolean asking;
-  private boolean counting;
   private long joined;
   private byte[] lastAnswer = {};
-  private @Nullable IOException failure;
 
   /** Somebody with a connection. */
   static final class Person {
     private long askedNanos;
   }
-
-  /**
-   * What was measured in a while.
-   *
-   * @param serverMicros the server's processor time for each request: other programs on the machine
-   *     change it less than they change the others
-   */
-  record Window(double perSecond, double p50Millis, double p99Millis, double serverMicros) {}
 
   /**
    * People at a server, which is a process, for an event's line.
@@ -79,8 +64,7 @@ final class QueueLoadGenerator
     look = direct("GET" + path + "\r\n");
     join = direct(head + body);
     slipAt = head.length() + body.indexOf('A');
-    pool = new NonBlockingConnectionPool<>(List.of(address), _ -> {}, answer, this);
-    pool.open(joiners);
+    driver = new ClosedLoopDriver<>("the server", List.of(address), joiners, _ -> {}, answer, this);
     for (int number = 0; number < joiners; number++) {
       people.add(new Person());
     }
@@ -96,34 +80,23 @@ final class QueueLoadGenerator
    *
    * @throws IOException when the server does something else than it is asked for
    */
-  Window run(boolean join, long seconds) throws IOException {
+  ClosedLoopDriver.Measurement run(boolean join, long seconds) throws IOException {
     joining = join;
     asking = true;
-    people.subList(0, join ? people.size() : lookers).forEach(this::ask);
-    hearFor(RAMP_NANOS);
-    micros = new Histogram(LONGEST_MICROS, 3);
-    counting = true;
-    processorTime.begin();
-    long startNanos = System.nanoTime();
-    hearFor(TimeUnit.SECONDS.toNanos(seconds));
-    double took = System.nanoTime() - startNanos;
-    double serverNanos = processorTime.sinceBegin().toNanos();
-    long requests = micros.getTotalCount();
+    people.subList(0, join ? people.size() : lookers).forEach(driver::sendNow);
+    driver.runUntil(System.nanoTime() + RAMP_NANOS);
+    ClosedLoopDriver.Measurement window = driver.measure(seconds, processorTime);
     settle();
-    return new Window(
-        requests / took * 1e9,
-        micros.getValueAtPercentile(50) / 1000.0,
-        micros.getValueAtPercentile(99) / 1000.0,
-        serverNanos / 1000 / Math.max(1, requests));
+    return window;
   }
 
   /** Has people join until so many have in all. */
   void joinUpTo(long people) throws IOException {
     joining = true;
     asking = true;
-    this.people.forEach(this::ask);
+    this.people.forEach(driver::sendNow);
     while (joined < people) {
-      hear();
+      driver.poll();
     }
     settle();
   }
@@ -139,66 +112,36 @@ final class QueueLoadGenerator
   }
 
   private void settle() throws IOException {
-    counting = false;
     asking = false;
-    long startNanos = System.nanoTime();
-    while (pool.busy() > 0) {
-      if (System.nanoTime() - startNanos > SETTLE_NANOS) {
-        throw new IOException("the server did not answer for 30 s");
-      }
-      hear();
-    }
+    driver.drain();
     lastAnswer = answer.soFar();
   }
 
-  private void hearFor(long nanos) throws IOException {
-    long startNanos = System.nanoTime();
-    while (System.nanoTime() - startNanos < nanos) {
-      hear();
-    }
-  }
-
-  private void hear() throws IOException {
-    pool.hear();
-    if (failure != null) {
-      throw failure;
-    }
-  }
-
-  private void ask(Person person) {
+  @Override
+  public ByteBuffer encodeRequest(Person person) {
     person.askedNanos = System.nanoTime();
-    if (joining) {
-      join.position(slipAt);
-      PaddedNumber.write(join, person.askedNanos, NUMBER_DIGITS);
-      pool.ask(person, join.rewind());
-    } else {
-      pool.ask(person, look.rewind());
+    if (!joining) {
+      return look.rewind();
     }
+    join.position(slipAt);
+    PaddedNumber.write(join, person.askedNanos, NUMBER_DIGITS);
+    return join.rewind();
   }
 
   @Override
-  public void answered(Person person) {
+  public void onResponse(Person person) throws IOException {
     if (answer.status() != (joining ? 201 : 200)) {
-      failure = new IOException("the server answered " + answer);
-      return;
+      throw new IOException("the server answered " + answer);
     }
     joined += joining ? 1 : 0;
-    if (counting) {
-      long taken = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - person.askedNanos);
-      micros.recordValue(Math.clamp(taken, 0, LONGEST_MICROS));
-    }
+    driver.recordLatency(System.nanoTime() - person.askedNanos);
     if (asking) {
-      ask(person);
+      driver.sendNow(person);
     }
-  }
-
-  @Override
-  public void lost(Person person) {
-    failure = new IOException("the server has closed a connection");
   }
 
   @Override
   public void close() {
-    pool.close();
+    driver.close();
   }
 }

@@ -9,6 +9,7 @@ import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.AdminCommandResult;
 import io.seatkeeper.testbed.cluster.KeysFile;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.SimulatedMapWatchers;
@@ -22,7 +23,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -45,21 +45,13 @@ final class WatchersBench {
   private static final long LOOK_MILLIS = 100;
   private static final long WARM_MILLIS = 3_000;
 
-  private final Path folder;
+  private final NodeLauncher launcher;
   private final int people;
   private final int seconds;
   private final Consumer<String> progress;
 
-  /**
-   * A measurement.
-   *
-   * @param folder an empty one for all that is its own
-   * @param people who watch
-   * @param seconds how long it sells beside them
-   * @param progress is told what happens, a line each
-   */
-  WatchersBench(Path folder, int people, int seconds, Consumer<String> progress) {
-    this.folder = folder;
+  WatchersBench(NodeLauncher launcher, int people, int seconds, Consumer<String> progress) {
+    this.launcher = launcher;
     this.people = people;
     this.seconds = seconds;
     this.progress = progress;
@@ -71,6 +63,7 @@ final class WatchersBench {
    * @throws OnSaleException when the node or the gateway does not do what it is told
    */
   WatchersReport measure() throws OnSaleException, IOException, InterruptedException {
+    Path folder = launcher.folder();
     int gatewayPort = FreePort.any();
     LocalNode node = new LocalNode("n1", folder.resolve("n1"), FreePort.any(), FreePort.any());
     node.configure(List.of(node), "  gateway-port: " + gatewayPort + "\n");
@@ -83,38 +76,17 @@ final class WatchersBench {
       throw new IOException("The node could not be founded. " + founding.words());
     }
     Path keys = folder.resolve("keys");
-    Path config = folder.resolve("gateway.yaml");
     Path log = folder.resolve("gateway.log");
-    Files.writeString(
-        config,
-        """
-        port: 0
-        node: {roles: [gateway]}
-        gateway: {nodes: ["127.0.0.1:%d"], plain-text: true}
-        """
-            .formatted(gatewayPort),
-        UTF_8);
-    try (NodeProcess _ =
-            start(
-                node.log(),
-                NODE_OPTIONS,
-                List.of("--config", node.config().toString(), "--keys-file", keys.toString()));
-        NodeProcess gateway = start(log, GATEWAY_OPTIONS, List.of("--config", config.toString()))) {
-      String key = KeysFile.secretKey(keys);
-      try (EventSetup setup = new EventSetup(gateway.url(), key)) {
-        setup.importDrawing(EVENT, DemoArena.drawing());
-        setup.createEvent(EVENT, EVENT, "Watched");
-      }
-      return watch(gateway, key, log);
+    List<String> arguments =
+        List.of("--config", node.config().toString(), "--keys-file", keys.toString());
+    launcher.serve(node.log(), List.of(), NODE_OPTIONS, arguments);
+    NodeProcess gateway = launcher.startGateway(log, GATEWAY_OPTIONS, List.of(gatewayPort));
+    String key = KeysFile.secretKey(keys);
+    try (EventSetup setup = new EventSetup(gateway.url(), key)) {
+      setup.importDrawing(EVENT, DemoArena.drawing());
+      setup.createEvent(EVENT, EVENT, "Watched");
     }
-  }
-
-  private static NodeProcess start(Path log, String options, List<String> arguments)
-      throws IOException, InterruptedException {
-    return NodeProcess.start(
-        log,
-        new NodeProcess.Surroundings(List.of(), Map.of("JDK_JAVA_OPTIONS", options)),
-        arguments);
+    return watch(gateway, key, log);
   }
 
   private WatchersReport watch(NodeProcess gateway, String key, Path log)

@@ -1,10 +1,8 @@
 package io.seatkeeper.testbed.bench;
 
-import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -52,15 +50,15 @@ public final class WatchersBenchCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     NumberBounds.check("--watchers", watchers, 1, 25_000);
     NumberBounds.check("--seconds", seconds, 1, 3_600);
+    return NodeLauncher.runCommand("seatkeeper-watchers-", this::measure);
+  }
+
+  private int measure(NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
     Consumer<String> progress = json ? System.err::println : System.out::println;
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-watchers-"));
-      WatchersReport report =
-          new WatchersBench(folder.path(), watchers, seconds, progress).measure();
-      System.out.println(json ? report.json() : report.text());
-      return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    WatchersReport report =
+        new WatchersBench(launcher, watchers, seconds, progress).measure();
+    System.out.println(json ? report.json() : report.text());
+    return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 }

@@ -5,6 +5,9 @@ import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,13 +132,14 @@ public final class DemoCommand implements Callable<Integer> {
     NumberBounds.check("--port", port == null ? USUAL_PORT : port, 1, 65_535);
     long limit = exitWhenSoldOut ? LONGEST_SECONDS : PACE_SECONDS;
     NumberBounds.check("--seconds", seconds == null ? limit : seconds, 1, 86_400);
+    int shardCount = shards == null ? 1 : shards;
     if (nodes > 1) {
       if (pages != null) {
         throw new CommandException(ExitCode.USAGE, "--pages is for a single node.");
       }
-      return onCluster(crowd, seconds == null ? limit : seconds);
-    }
-    if (nodes < 1 || shards != null || killEvery != null) {
+      ClusterOptions.check(nodes, shardCount);
+      NumberBounds.check("--kill-every", killEvery == null ? 1 : killEvery, 1, 86_400);
+    } else if (nodes < 1 || shards != null || killEvery != null) {
       throw new CommandException(
           ExitCode.USAGE,
           "--shards and --kill-every are for clusters: also set --nodes to more than 1.");
@@ -143,26 +147,27 @@ public final class DemoCommand implements Callable<Integer> {
     Demo.Options options =
         new Demo.Options(
             crowd,
-            port == null ? FreePort.preferring(USUAL_PORT) : port,
+            shardCount,
             seconds == null ? limit : seconds,
-            data,
             exitWhenSoldOut,
+            killEvery == null ? 0 : killEvery,
+            seed,
             history,
-            waitingRoom,
-            pages);
-    return Demo.run(drawing(), options);
+            waitingRoom);
+    return NodeLauncher.runCommand("seatkeeper-demo-", launcher -> runDemo(options, launcher));
   }
 
-  private int onCluster(int crowd, long limit) throws InterruptedException {
-    int shardCount = shards == null ? 1 : shards;
-    long killSeconds = killEvery == null ? 0 : killEvery;
-    ClusterOptions.check(nodes, shardCount);
-    NumberBounds.check("--kill-every", killEvery == null ? 1 : killSeconds, 1, 86_400);
-    return ClusterDemo.run(
-        drawing(),
-        new ClusterDemo.Options(
-            crowd, shardCount, limit, exitWhenSoldOut, killSeconds, seed, history, waitingRoom),
-        new ClusterDemo.Place(nodes, port == null ? FreePort.preferring(USUAL_PORT) : port, data));
+  private int runDemo(Demo.Options options, NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
+    int chosenPort = port == null ? FreePort.preferring(USUAL_PORT) : port;
+    Path temporary = nodes == 1 ? launcher.folder().resolve("data") : launcher.folder();
+    Path folder = data == null ? temporary : data.toAbsolutePath();
+    if (nodes == 1) {
+      return new SingleNodeDemo(drawing(), options, launcher, chosenPort, folder, pages).run();
+    }
+    LocalCluster.Options layout =
+        new LocalCluster.Options(nodes, options.shards(), true, chosenPort, folder);
+    return ClusterDemo.run(drawing(), options, launcher, layout);
   }
 
   private byte[] drawing() {

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -41,8 +40,7 @@ public final class BaselineHttpPeer extends VerticleBase {
    */
   public static AttachedProcess startProcess(Class<?> program, int port, Path log, Path... more)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(NodeProcess.javaCommand());
-    command.set(command.size() - 1, program.getName());
+    List<String> command = NodeLauncher.javaCommand(program);
     command.add(String.valueOf(port));
     for (Path each : more) {
       command.add(each.toString());

@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
 import io.seatkeeper.testbed.cluster.AttachedProcess;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -36,24 +37,20 @@ final class BaselineHttpServer {
    *
    * @throws IOException when it does not start
    */
-  static BenchmarkedSystem startProcess(int port) throws IOException, InterruptedException {
-    TemporaryFolder folder = TemporaryFolder.create("seatkeeper-bare-");
-    try {
-      AttachedProcess server =
-          BaselineHttpPeer.startProcess(
-              BaselineHttpServer.class, port, folder.path().resolve("log"));
-      InetSocketAddress address = BaselineHttpPeer.addressOf(port);
-      return new BenchmarkedServer(
-          BenchmarkedSystemKind.BARE,
-          folder,
-          List.of(server),
-          address,
-          () -> new SeatkeeperBenchProtocol(address, "sk_bare"),
-          Integer.MAX_VALUE);
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      folder.close();
-      throw e;
-    }
+  static BenchmarkedSystem startProcess(int port, ShutdownCleanup cleanup)
+      throws IOException, InterruptedException {
+    TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-bare-"));
+    AttachedProcess server =
+        BaselineHttpPeer.startProcess(
+            BaselineHttpServer.class, port, folder.path().resolve("log"));
+    cleanup.add(server);
+    InetSocketAddress address = BaselineHttpPeer.addressOf(port);
+    return new BenchmarkedServer(
+        BenchmarkedSystemKind.BARE,
+        List.of(server),
+        address,
+        () -> new SeatkeeperBenchProtocol(address, "sk_bare"),
+        Integer.MAX_VALUE);
   }
 
   /** Serves on a port of this machine until it is ended. */

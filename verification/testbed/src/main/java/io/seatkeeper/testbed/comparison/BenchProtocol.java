@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The client protocol of a benchmarked system: encodes requests and interprets the last response.
  * Single-threaded; each request must be sent before the next is encoded.
  */
-interface BenchProtocol extends ResponseParser {
+interface BenchProtocol {
+  ResponseParser parser();
+
   /** Makes a new connection ready; it still waits for answers. */
   default void greet(SocketChannel channel) throws IOException {
     // Most protocols begin with the first request.

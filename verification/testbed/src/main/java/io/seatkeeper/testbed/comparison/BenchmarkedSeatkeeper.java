@@ -1,12 +1,12 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.LocalCluster;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
@@ -19,67 +19,45 @@ import java.util.List;
 /**
  * Seatkeeper nodes as {@code serve} starts them: with both JIT compilers, regardless of the number
  * of nodes.
+ *
+ * @param askLeader whether clients send requests only to the leader
  */
-final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
+record BenchmarkedSeatkeeper(
+    BenchmarkedSystemKind kind,
+    LocalCluster cluster,
+    String secretKey,
+    boolean askLeader,
+    HttpClient health)
+    implements BenchmarkedSystem {
   private static final int MAX_OBJECTS = 100;
 
-  private final BenchmarkedSystemKind kind;
-  private final TemporaryFolder folder;
-  private final LocalCluster cluster;
-  private final String secretKey;
-  private final boolean askLeader;
-  private final HttpClient health = NodeReadiness.client();
-
-  private BenchmarkedSeatkeeper(
-      BenchmarkedSystemKind kind,
-      TemporaryFolder folder,
-      LocalCluster cluster,
-      String secretKey,
-      boolean askLeader) {
-    this.kind = kind;
-    this.folder = folder;
-    this.cluster = cluster;
-    this.secretKey = secretKey;
-    this.askLeader = askLeader;
-  }
-
-  /**
-   * Starts so many nodes on a folder of their own.
-   *
-   * @param build what they run
-   * @param askLeader whether clients ask only the node that leads
-   * @throws IOException when they do not start
-   * @throws OnSaleException when the houses cannot be put on sale
-   */
   static BenchmarkedSeatkeeper start(
-      BenchmarkedSystemKind kind, int nodes, ProgramClasspath build, boolean askLeader)
+      BenchmarkedSystemKind kind,
+      int nodes,
+      ProgramClasspath build,
+      boolean askLeader,
+      ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
-    TemporaryFolder folder = TemporaryFolder.create("seatkeeper-nodes-");
     LocalCluster cluster =
-        LocalCluster.in(
-            new LocalCluster.Options(nodes, 1, false, FreePort.any(), folder.path()),
-            ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE),
-            _ -> {});
-    try {
-      cluster.runs(build);
-      cluster.start();
-      String secretKey = cluster.secretKey();
-      try (EventSetup setup = new EventSetup(cluster.urls(), secretKey)) {
-        setup.importDrawing("house", BenchVenueLayout.drawing());
-        for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-          setup.createEvent(layout.key(), "house", layout.key());
-        }
-        sell(setup);
-        for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-          setup.awaitEverywhere(layout.key());
-        }
+        NodeLauncher.inTemporaryFolder("seatkeeper-nodes-", cleanup)
+            .prepareCluster(
+                nodes, 1, ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE), _ -> {});
+    cluster.runs(build);
+    cluster.start();
+    String secretKey = cluster.secretKey();
+    try (EventSetup setup = new EventSetup(cluster.urls(), secretKey)) {
+      setup.importDrawing("house", BenchVenueLayout.drawing());
+      for (BenchVenueLayout layout : BenchVenueLayout.values()) {
+        setup.createEvent(layout.key(), "house", layout.key());
       }
-      return new BenchmarkedSeatkeeper(kind, folder, cluster, secretKey, askLeader);
-    } catch (IOException | OnSaleException | InterruptedException | RuntimeException e) {
-      cluster.close();
-      folder.close();
-      throw e;
+      sell(setup);
+      for (BenchVenueLayout layout : BenchVenueLayout.values()) {
+        setup.awaitEverywhere(layout.key());
+      }
     }
+    HttpClient health = NodeReadiness.client();
+    cleanup.add((ShutdownCleanup.Part) health::close);
+    return new BenchmarkedSeatkeeper(kind, cluster, secretKey, askLeader, health);
   }
 
   private static void sell(EventSetup setup) throws OnSaleException, InterruptedException {
@@ -91,11 +69,6 @@ final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
         seats.clear();
       }
     }
-  }
-
-  @Override
-  public BenchmarkedSystemKind kind() {
-    return kind;
   }
 
   @Override
@@ -142,12 +115,5 @@ final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
     return NodeReadiness.ask(health, cluster.urls().getFirst()).shards().stream()
         .mapToLong(NodeReadiness.ShardHealth::index)
         .sum();
-  }
-
-  @Override
-  public void close() {
-    health.close();
-    cluster.close();
-    folder.close();
   }
 }

@@ -1,13 +1,12 @@
 package io.seatkeeper.testbed.comparison;
 
 import io.seatkeeper.testbed.cluster.AttachedProcess;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A benchmarked system with its own directory, whose clients all connect to one server.
+ * A benchmarked system whose clients all connect to one server.
  *
  * @param servers that one, and those that keep its copies
  * @param dialects makes what talks to it
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
  */
 record BenchmarkedServer(
     BenchmarkedSystemKind kind,
-    TemporaryFolder folder,
     List<AttachedProcess> servers,
     InetSocketAddress address,
     Supplier<BenchProtocol> dialects,
@@ -40,11 +38,5 @@ record BenchmarkedServer(
   @Override
   public List<Long> processes() {
     return servers.stream().map(AttachedProcess::pid).toList();
-  }
-
-  @Override
-  public void close() {
-    servers.forEach(AttachedProcess::close);
-    folder.close();
   }
 }

@@ -1,11 +1,10 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import java.net.InetSocketAddress;
 import java.util.List;
 
 /** A running system under benchmark, loaded with all venues. */
-interface BenchmarkedSystem extends ShutdownCleanup.Part {
+interface BenchmarkedSystem {
   BenchmarkedSystemKind kind();
 
   /** Where its servers listen. */

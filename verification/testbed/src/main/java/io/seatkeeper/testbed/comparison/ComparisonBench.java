@@ -4,7 +4,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
-import io.seatkeeper.testbed.harness.ThreadStatistics;
+import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class ComparisonBench {
     List<BenchmarkedSystem> peers = new ArrayList<>();
     for (BenchmarkedSystemKind kind : options.systems()) {
       progress.accept("Starting " + kind + " ...");
-      peers.add(cleanup.add(start(kind)));
+      peers.add(start(kind, cleanup));
     }
     int most = options.clients().stream().mapToInt(Integer::intValue).max().orElseThrow();
     if (options.warmSeconds() > 0) {
@@ -116,15 +116,12 @@ public final class ComparisonBench {
     long seconds = 0;
     long compilingPercent;
     do {
-      ThreadStatistics before = new ThreadStatistics(benchmarkedSystem.processes());
-      long beforeNanos = System.nanoTime();
+      CpuMeter meter = new CpuMeter(benchmarkedSystem.processes());
       for (BenchWorkload workload : options.works()) {
         run(benchmarkedSystem, workload, clients, eachSeconds, 0);
         seconds += eachSeconds;
       }
-      long compilingNanos =
-          new ThreadStatistics(benchmarkedSystem.processes()).compilingSince(before).toNanos();
-      compilingPercent = 100 * compilingNanos / (System.nanoTime() - beforeNanos);
+      compilingPercent = (long) (100 * meter.compilingShare());
     } while (seconds < options.warmSeconds()
         || (compilingPercent > CALM_PERCENT && seconds < LONGEST_WARM * options.warmSeconds()));
     if (compilingPercent > CALM_PERCENT) {
@@ -171,18 +168,18 @@ public final class ComparisonBench {
     }
   }
 
-  private BenchmarkedSystem start(BenchmarkedSystemKind kind)
+  private BenchmarkedSystem start(BenchmarkedSystemKind kind, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     return switch (kind) {
-      case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0);
-      case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2);
-      case REDIS -> RedisServer.start(FreePort.any());
-      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false);
+      case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0, cleanup);
+      case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2, cleanup);
+      case REDIS -> RedisServer.start(FreePort.any(), cleanup);
+      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false, cleanup);
       case SEATKEEPER3 ->
-          BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, options.askLeader());
-      case BARE -> BaselineHttpServer.startProcess(FreePort.any());
-      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false);
-      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader());
+          BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, options.askLeader(), cleanup);
+      case BARE -> BaselineHttpServer.startProcess(FreePort.any(), cleanup);
+      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false, cleanup);
+      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader(), cleanup);
     };
   }
 }

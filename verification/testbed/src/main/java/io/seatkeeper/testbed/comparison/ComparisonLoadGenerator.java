@@ -1,15 +1,12 @@
 package io.seatkeeper.testbed.comparison;
 
+import io.seatkeeper.testbed.harness.ClosedLoopDriver;
 import io.seatkeeper.testbed.harness.ProcessorTime;
-import io.seatkeeper.testbed.load.NonBlockingConnectionPool;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Generates load on one system from the calling thread. In closed-loop mode each client sends its
@@ -19,212 +16,113 @@ import org.jspecify.annotations.Nullable;
  * <p>If there are fewer connections than clients, clients queue for one in FIFO order, and the wait
  * counts towards latency.
  */
-final class ComparisonLoadGenerator
-    implements AutoCloseable, NonBlockingConnectionPool.Listener<BenchClient> {
-  /** At the start of a window, when not all clients are under way. */
+final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchClient> {
+  /** Not measured: the time until all clients are active. */
   private static final long RAMP_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(30);
-  private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);
+  private final BenchProtocol protocol;
+  private final ClosedLoopDriver<BenchClient> driver;
+  private final Deque<BenchClient> idle = new ArrayDeque<>();
 
-  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-  private final BenchmarkedSystem benchmarkedSystem;
-  private final BenchProtocol dialect;
-  private final ProcessorTime processorTime;
-  private final NonBlockingConnectionPool<BenchClient> connections;
-  private final Deque<BenchClient> line = new ArrayDeque<>();
-  private final Deque<BenchClient> resting = new ArrayDeque<>();
-  private final Histogram micros = new Histogram(LONGEST_MICROS, 3);
-
-  /** Requests a second that come on schedule; 0 when each answer is followed by a request. */
+  /** The open-loop request rate; 0 for a closed loop. */
   private final double perSecond;
 
-  private boolean counting;
-  private boolean leaving;
-  private long due;
-  private long requests;
-  private @Nullable IOException failure;
+  private long startNanos;
+  private long scheduled;
+  private boolean draining;
 
-  /**
-   * What was measured in a window.
-   *
-   * @param serverMicros processor time of the system for each request
-   * @param loadMicros processor time of this thread for each request
-   */
-  record Window(
-      double perSecond,
-      double p50Millis,
-      double p99Millis,
-      double serverMicros,
-      double loadMicros,
-      LogEntryCost entry) {}
+  record Window(ClosedLoopDriver.Measurement load, LogEntryCost entry) {}
 
-  private ComparisonLoadGenerator(BenchmarkedSystem benchmarkedSystem, double perSecond)
+  private ComparisonLoadGenerator(BenchmarkedSystem system, int clients, double perSecond)
       throws IOException {
-    this.benchmarkedSystem = benchmarkedSystem;
-    this.dialect = benchmarkedSystem.dialect();
+    this.protocol = system.dialect();
     this.perSecond = perSecond;
-    this.processorTime = new ProcessorTime(benchmarkedSystem.processes());
-    this.connections =
-        new NonBlockingConnectionPool<>(
-            benchmarkedSystem.addresses(), dialect::greet, dialect, this);
+    this.driver =
+        new ClosedLoopDriver<>(
+            system.kind().toString(),
+            system.addresses(),
+            system.connections(clients),
+            protocol::greet,
+            protocol.parser(),
+            this);
   }
 
-  /**
-   * Measures for a while.
-   *
-   * @param firstNumber numbers the clients, from there on
-   * @param perSecond requests that come on schedule; 0 for as many as are answered
-   * @throws IOException when the system does something else than it is asked for
-   */
+  /** Measures one window, with clients numbered from {@code firstNumber}. */
   static Window measure(
-      BenchmarkedSystem benchmarkedSystem,
+      BenchmarkedSystem system,
       BenchWorkload workload,
       int clients,
       long firstNumber,
       long seconds,
       double perSecond)
       throws IOException, InterruptedException {
-    try (ComparisonLoadGenerator generator =
-        new ComparisonLoadGenerator(benchmarkedSystem, perSecond)) {
-      generator.connections.open(benchmarkedSystem.connections(clients));
+    ComparisonLoadGenerator generator = new ComparisonLoadGenerator(system, clients, perSecond);
+    try (ClosedLoopDriver<BenchClient> _ = generator.driver) {
       for (int client = 0; client < clients; client++) {
-        generator.resting.add(new BenchClient(firstNumber + client, workload, generator.dialect));
+        generator.idle.add(new BenchClient(firstNumber + client, workload, generator.protocol));
       }
-      return generator.run(TimeUnit.SECONDS.toNanos(seconds));
+      return generator.run(system, seconds);
     }
   }
 
-  private Window run(long nanos) throws IOException, InterruptedException {
-    LogEntryCost.Meter entries = new LogEntryCost.Meter(benchmarkedSystem);
-    long startNanos = System.nanoTime();
-    ask(startNanos, startNanos + RAMP_NANOS);
-    // Begins to count while all are under way.
-    processorTime.begin();
-    long loadNanos = threads.getCurrentThreadCpuTime();
-    counting = true;
-    long countNanos = System.nanoTime();
-    ask(startNanos, countNanos + nanos);
-    counting = false;
-    double took = System.nanoTime() - countNanos;
-    loadNanos = threads.getCurrentThreadCpuTime() - loadNanos;
-    double serverNanos = processorTime.sinceBegin().toNanos();
-    settle();
-    if (requests == 0) {
+  private Window run(BenchmarkedSystem system, long seconds)
+      throws IOException, InterruptedException {
+    ProcessorTime serverTime = new ProcessorTime(system.processes());
+    LogEntryCost.Meter entries = new LogEntryCost.Meter(system);
+    startNanos = System.nanoTime();
+    driver.runUntil(startNanos + RAMP_NANOS);
+    ClosedLoopDriver.Measurement load = driver.measure(seconds, serverTime);
+    releaseAllSeats();
+    if (load.perSecond() == 0) {
       throw new IOException("no request was answered");
     }
-    double serverMicros = serverNanos / 1000 / requests;
-    return new Window(
-        requests / took * 1e9,
-        micros.getValueAtPercentile(50) / 1000.0,
-        micros.getValueAtPercentile(99) / 1000.0,
-        serverMicros,
-        loadNanos / 1000.0 / requests,
-        entries.read(serverMicros));
+    return new Window(load, entries.read(load.serverMicros()));
   }
 
-  private void ask(long startNanos, long endNanos) throws IOException {
-    long nowNanos = System.nanoTime();
-    while (nowNanos - endNanos < 0) {
-      if (perSecond == 0) {
-        moveAll(nowNanos);
-      } else {
-        moveDue(startNanos, nowNanos);
-      }
-      askInTurn();
-      hear();
-      nowNanos = System.nanoTime();
-    }
+  private void releaseAllSeats() throws IOException {
+    draining = true;
+    idle.forEach(driver::enqueue);
+    driver.removeQueuedIf(client -> !client.holds());
+    driver.drain();
   }
 
-  private void moveAll(long nowNanos) {
-    while (!resting.isEmpty()) {
-      wantsToAsk(nowNanos);
-    }
-  }
-
-  /** A request that is due while all clients wait for answers is late, and that counts. */
-  private void moveDue(long startNanos, long nowNanos) {
-    while (!resting.isEmpty()) {
-      long dueNanos = startNanos + (long) (due * 1e9 / perSecond);
+  /** A request that is due while all clients are busy is late, which counts towards latency. */
+  @Override
+  public void enqueueDue(long nowNanos) {
+    while (!idle.isEmpty()) {
+      long dueNanos = perSecond == 0 ? nowNanos : startNanos + (long) (scheduled * 1e9 / perSecond);
       if (dueNanos - nowNanos > 0) {
         return;
       }
-      due++;
-      wantsToAsk(dueNanos);
+      scheduled++;
+      enqueue(idle.remove(), dueNanos);
     }
   }
 
-  private void wantsToAsk(long nanos) {
-    BenchClient benchClient = resting.remove();
-    benchClient.wantedNanos = nanos;
-    line.add(benchClient);
-  }
-
-  private void askInTurn() {
-    while (!line.isEmpty() && connections.anyIdle()) {
-      BenchClient benchClient = line.remove();
-      connections.ask(benchClient, benchClient.ask());
-    }
-  }
-
-  private void hear() throws IOException {
-    connections.hear();
-    if (failure != null) {
-      throw failure;
-    }
-  }
-
-  /** Has all seats released: the next window finds the house as this one did. */
-  private void settle() throws IOException {
-    leaving = true;
-    long giveUpNanos = System.nanoTime() + SETTLE_NANOS;
-    line.removeIf(benchClient -> !benchClient.holds());
-    resting.removeIf(benchClient -> !benchClient.holds());
-    while (connections.busy() > 0 || !line.isEmpty() || !resting.isEmpty()) {
-      if (System.nanoTime() - giveUpNanos > 0) {
-        throw new IOException(benchmarkedSystem.kind() + " did not answer for 30 s");
-      }
-      moveAll(System.nanoTime());
-      askInTurn();
-      hear();
-    }
+  private void enqueue(BenchClient client, long dueNanos) {
+    client.wantedNanos = dueNanos;
+    driver.enqueue(client);
   }
 
   @Override
-  public void answered(BenchClient benchClient) {
+  public ByteBuffer encodeRequest(BenchClient client) {
+    return client.ask();
+  }
+
+  @Override
+  public void onResponse(BenchClient client) throws IOException {
     long nowNanos = System.nanoTime();
-    try {
-      if (!benchClient.hear()) {
-        // Its request is the same one still: it goes on counting.
-        line.add(benchClient);
-        return;
-      }
-    } catch (IOException e) {
-      failure = e;
-    }
-    if (counting) {
-      requests++;
-      long taken = TimeUnit.NANOSECONDS.toMicros(nowNanos - benchClient.wantedNanos);
-      micros.recordValue(Math.clamp(taken, 0, LONGEST_MICROS));
-    }
-    if (leaving && !benchClient.holds()) {
+    if (!client.hear()) {
+      // The retry counts towards the same request's latency.
+      driver.enqueue(client);
       return;
     }
-    resting.add(benchClient);
-    if (perSecond == 0) {
-      wantsToAsk(nowNanos);
-      askInTurn();
+    driver.recordLatency(nowNanos - client.wantedNanos);
+    if (draining ? client.holds() : perSecond == 0) {
+      enqueue(client, nowNanos);
+      driver.sendQueued();
+    } else {
+      idle.add(client);
     }
-  }
-
-  @Override
-  public void lost(BenchClient benchClient) {
-    failure = new IOException(benchmarkedSystem.kind() + " has closed a connection");
-  }
-
-  @Override
-  public void close() {
-    connections.close();
   }
 }

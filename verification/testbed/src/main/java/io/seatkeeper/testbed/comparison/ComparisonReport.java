@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
+import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,7 +33,11 @@ public final class ComparisonReport {
     windows.computeIfAbsent(run, _ -> new ArrayList<>()).add(window);
   }
 
-  private double median(Run run, ToDoubleFunction<Window> figure) {
+  private double median(Run run, ToDoubleFunction<Measurement> figure) {
+    return windowMedian(run, window -> figure.applyAsDouble(window.load()));
+  }
+
+  private double windowMedian(Run run, ToDoubleFunction<Window> figure) {
     List<Window> measured = windows.getOrDefault(run, List.of());
     return Median.of(measured.stream().map(figure::applyAsDouble).toList());
   }
@@ -41,7 +46,7 @@ public final class ComparisonReport {
   double mostPerSecond(BenchWorkload work, BenchmarkedSystemKind system) {
     return windows.keySet().stream()
         .filter(run -> run.work() == work && run.system() == system && !run.onSchedule())
-        .mapToDouble(run -> median(run, Window::perSecond))
+        .mapToDouble(run -> median(run, Measurement::perSecond))
         .max()
         .orElse(0);
   }
@@ -86,25 +91,25 @@ public final class ComparisonReport {
   private String line(Run run) {
     Run own =
         new Run(run.work(), run.system().counterpart(), run.clients(), run.onSchedulePerSecond());
-    double ratio = median(own, Window::perSecond) / median(run, Window::perSecond);
+    double ratio = median(own, Measurement::perSecond) / median(run, Measurement::perSecond);
     return String.format(
         Locale.ROOT,
         "  %-12s %,10.0f %12s %9.2f %9.2f %12.1f %10.1f%s%n",
         run.system(),
-        median(run, Window::perSecond),
+        median(run, Measurement::perSecond),
         ratio > 0 && !run.equals(own) ? String.format(Locale.ROOT, "× %.2f", ratio) : "",
-        median(run, Window::p50Millis),
-        median(run, Window::p99Millis),
-        median(run, Window::serverMicros),
-        median(run, Window::loadMicros),
+        median(run, Measurement::p50Millis),
+        median(run, Measurement::p99Millis),
+        median(run, Measurement::serverMicros),
+        median(run, Measurement::loadMicros),
         entryWords(entry(run)));
   }
 
   private LogEntryCost entry(Run run) {
     return new LogEntryCost(
-        median(run, window -> window.entry().millis()),
-        median(run, window -> window.entry().requests()),
-        median(run, window -> window.entry().switches()));
+        windowMedian(run, window -> window.entry().millis()),
+        windowMedian(run, window -> window.entry().requests()),
+        windowMedian(run, window -> window.entry().switches()));
   }
 
   private static String entryWords(LogEntryCost entry) {
@@ -136,11 +141,11 @@ public final class ComparisonReport {
             .put("work", run.work().toString())
             .put("system", run.system().toString())
             .put("clients", run.clients())
-            .put("perSecond", rounded(median(run, Window::perSecond), 1))
-            .put("p50Ms", rounded(median(run, Window::p50Millis), 3))
-            .put("p99Ms", rounded(median(run, Window::p99Millis), 3))
-            .put("cpuMicros", rounded(median(run, Window::serverMicros), 1))
-            .put("loadCpuMicros", rounded(median(run, Window::loadMicros), 1));
+            .put("perSecond", rounded(median(run, Measurement::perSecond), 1))
+            .put("p50Ms", rounded(median(run, Measurement::p50Millis), 3))
+            .put("p99Ms", rounded(median(run, Measurement::p99Millis), 3))
+            .put("cpuMicros", rounded(median(run, Measurement::serverMicros), 1))
+            .put("loadCpuMicros", rounded(median(run, Measurement::loadMicros), 1));
     LogEntryCost entry = entry(run);
     if (!entry.equals(LogEntryCost.NONE)) {
       figures

@@ -3,7 +3,9 @@ package io.seatkeeper.testbed.comparison;
 import static io.seatkeeper.testbed.comparison.PostgresWire.BIGINT;
 import static io.seatkeeper.testbed.comparison.PostgresWire.INT;
 
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.PostgresWire.Statement;
+import io.seatkeeper.testbed.load.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -38,16 +40,12 @@ final class PostgresBenchProtocol implements BenchProtocol {
    *
    * @throws IOException when it is not installed or does not start
    */
-  static BenchmarkedSystem startServer(BenchmarkedSystemKind kind, int standbys)
+  static BenchmarkedSystem startServer(
+      BenchmarkedSystemKind kind, int standbys, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
-    PostgresServer server = PostgresServer.start(standbys, tables());
+    PostgresServer server = cleanup.add(PostgresServer.start(standbys, tables()));
     return new BenchmarkedServer(
-        kind,
-        server.folder(),
-        server.servers(),
-        server.address(),
-        PostgresBenchProtocol::new,
-        PostgresServer.POOL);
+        kind, server.servers(), server.address(), PostgresBenchProtocol::new, PostgresServer.POOL);
   }
 
   /**
@@ -134,18 +132,8 @@ final class PostgresBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public ByteBuffer startWith(byte[] begun) {
-    return wire.startWith(begun);
-  }
-
-  @Override
-  public byte[] soFar() {
-    return wire.soFar();
-  }
-
-  @Override
-  public boolean complete() {
-    return wire.complete();
+  public ResponseParser parser() {
+    return wire;
   }
 
   @Override

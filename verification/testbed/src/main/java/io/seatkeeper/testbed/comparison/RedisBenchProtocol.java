@@ -2,12 +2,13 @@ package io.seatkeeper.testbed.comparison;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.seatkeeper.testbed.load.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** The Redis protocol, with the scripts of a shop that stores its seats in Redis. */
-final class RedisBenchProtocol implements BenchProtocol {
+final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
   /** A key a seat, which ends by itself with the hold. */
   static final String HOLD =
       "if redis.call('EXISTS', KEYS[1], KEYS[2]) > 0 then return 0 end "
@@ -147,5 +148,10 @@ final class RedisBenchProtocol implements BenchProtocol {
       throw new IOException("Redis has no seats left: " + text().strip());
     }
     benchClient.take(Integer.parseInt(seats[0]), Integer.parseInt(seats[1]));
+  }
+
+  @Override
+  public ResponseParser parser() {
+    return this;
   }
 }

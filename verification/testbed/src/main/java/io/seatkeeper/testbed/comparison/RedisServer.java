@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.ExecutableFinder;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,28 +33,24 @@ final class RedisServer {
    *
    * @throws IOException when it is not installed or does not start
    */
-  static BenchmarkedSystem start(int port) throws IOException, InterruptedException {
+  static BenchmarkedSystem start(int port, ShutdownCleanup cleanup)
+      throws IOException, InterruptedException {
     Path program =
         ExecutableFinder.find("redis-server")
             .orElseThrow(() -> new IOException(PortWaiter.missing("Redis", "redis-server")));
-    TemporaryFolder folder = TemporaryFolder.create("seatkeeper-redis-");
-    try {
-      AttachedProcess server =
-          AttachedProcess.start(command(program, port, folder), folder.path().resolve("log"));
-      InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-      PortWaiter.await("Redis", server, address, _ -> {});
-      RedisBenchProtocol.Scripts scripts = prepare(address);
-      return new BenchmarkedServer(
-          BenchmarkedSystemKind.REDIS,
-          folder,
-          List.of(server),
-          address,
-          () -> new RedisBenchProtocol(scripts),
-          Integer.MAX_VALUE);
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      folder.close();
-      throw e;
-    }
+    TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-redis-"));
+    AttachedProcess server =
+        AttachedProcess.start(command(program, port, folder), folder.path().resolve("log"));
+    cleanup.add(server);
+    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    PortWaiter.await("Redis", server, address, _ -> {});
+    RedisBenchProtocol.Scripts scripts = prepare(address);
+    return new BenchmarkedServer(
+        BenchmarkedSystemKind.REDIS,
+        List.of(server),
+        address,
+        () -> new RedisBenchProtocol(scripts),
+        Integer.MAX_VALUE);
   }
 
   private static List<String> command(Path program, int port, TemporaryFolder folder) {

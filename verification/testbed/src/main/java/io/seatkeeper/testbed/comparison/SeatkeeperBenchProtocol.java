@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.seatkeeper.testbed.load.PaddedNumber;
 import io.seatkeeper.testbed.load.RawHttpResponse;
+import io.seatkeeper.testbed.load.ResponseParser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -140,18 +141,8 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public ByteBuffer startWith(byte[] begun) {
-    return answer.startWith(begun);
-  }
-
-  @Override
-  public byte[] soFar() {
-    return answer.soFar();
-  }
-
-  @Override
-  public boolean complete() throws IOException {
-    return answer.complete();
+  public ResponseParser parser() {
+    return answer;
   }
 
   @Override

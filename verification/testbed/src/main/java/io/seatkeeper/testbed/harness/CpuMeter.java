@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.harness;
 import java.time.Duration;
 import java.util.List;
 
-/** The CPU time of a target's processes since its creation, without their JIT compilers. */
+/** The CPU time of processes since the meter's creation, without their JIT compilers. */
 public final class CpuMeter {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MICRO = 1e3;
@@ -25,7 +25,17 @@ public final class CpuMeter {
     return (System.nanoTime() - beganNanos) / NANOS_PER_SECOND;
   }
 
-  public Duration compiling() {
+  /** Returns the share of one core that the JIT compilers took. */
+  public double compilingShare() {
+    return compiling().toNanos() / NANOS_PER_SECOND / seconds();
+  }
+
+  public double percentOfCore() {
+    Duration compiling = compiling();
+    return 100.0 * total.sinceBegin().minus(compiling).toNanos() / (System.nanoTime() - beganNanos);
+  }
+
+  private Duration compiling() {
     return new ThreadStatistics(processes).compilingSince(threads);
   }
 

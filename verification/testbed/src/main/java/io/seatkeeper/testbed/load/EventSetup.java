@@ -7,10 +7,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -293,9 +291,7 @@ public final class EventSetup implements AutoCloseable {
   }
 
   private static String randomKey() {
-    byte[] random = new byte[12];
-    new SecureRandom().nextBytes(random);
-    return HexFormat.of().formatHex(random);
+    return LoadHttpRequest.randomHex(12);
   }
 
   /** What a problem says, with the first faults of a drawing. */

@@ -4,9 +4,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,9 +60,7 @@ public final class HoldBench {
   private HoldBench(Options options) {
     this.options = options;
     this.event = "/v1/events/" + options.event();
-    byte[] name = new byte[6];
-    new SecureRandom().nextBytes(name);
-    this.run = HexFormat.of().formatHex(name);
+    this.run = LoadHttpRequest.randomHex(6);
   }
 
   /**
@@ -121,11 +117,7 @@ public final class HoldBench {
         ChartResponseParser.read(body(pool, LoadHttpRequest.get(event + "/chart")));
     SeatMapSnapshot map =
         SeatMapSnapshot.parse(venue, body(pool, LoadHttpRequest.get(event + "/objects")));
-    List<String> seats = new ArrayList<>();
-    for (int rank = 0; rank < map.freeObjects(); rank++) {
-      seats.add(venue.label(map.freeObject(rank)));
-    }
-    return seats;
+    return map.freeLabels(venue);
   }
 
   private static String body(ConnectionPool pool, LoadHttpRequest request)

@@ -1,5 +1,8 @@
 package io.seatkeeper.testbed.load;
 
+import java.security.SecureRandom;
+import java.util.HexFormat;
+
 /**
  * One HTTP request.
  *
@@ -44,5 +47,12 @@ record LoadHttpRequest(
   /** The same, to be answered from a state that shows at least what a token stands for. */
   LoadHttpRequest notBefore(String token) {
     return new LoadHttpRequest(method, path, idempotencyKey, entityTag, token, body);
+  }
+
+  /** Returns a random name for a run or an idempotency key. */
+  static String randomHex(int bytes) {
+    byte[] random = new byte[bytes];
+    new SecureRandom().nextBytes(random);
+    return HexFormat.of().formatHex(random);
   }
 }

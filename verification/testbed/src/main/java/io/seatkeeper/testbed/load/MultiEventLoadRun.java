@@ -115,6 +115,10 @@ public final class MultiEventLoadRun implements AutoCloseable {
         sales.values().stream().map(OnSaleLoadRun::progress).toList(), statistics);
   }
 
+  public OnSaleLoadRun firstRun() {
+    return sales.values().iterator().next();
+  }
+
   /** Ends the sales early; {@link #run} then counts. */
   public void stop() {
     sales.values().forEach(OnSaleLoadRun::stop);

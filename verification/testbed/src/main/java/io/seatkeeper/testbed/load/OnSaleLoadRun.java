@@ -4,8 +4,6 @@ import io.vertx.core.json.DecodeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,9 +52,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
 
   private OnSaleLoadRun(OnSaleOptions options) throws IOException, InterruptedException {
     this.options = options;
-    byte[] name = new byte[4];
-    new SecureRandom().nextBytes(name);
-    this.runName = HexFormat.of().formatHex(name);
+    this.runName = LoadHttpRequest.randomHex(4);
     this.simulatedBuyerPool = new SimulatedBuyerPool(options);
     this.watching =
         new ConnectionPool(options.urls(), options.secretKey(), Math.max(2, options.urls().size()));

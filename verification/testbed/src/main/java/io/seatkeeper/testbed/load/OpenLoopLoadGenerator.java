@@ -5,8 +5,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -79,9 +77,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
    */
   public static OpenLoopLoadGenerator open(URI url, String chart, String secretKey, int connections)
       throws OnSaleException, InterruptedException {
-    byte[] name = new byte[6];
-    new SecureRandom().nextBytes(name);
-    String run = HexFormat.of().formatHex(name);
+    String run = LoadHttpRequest.randomHex(6);
     LoadEventSupply loadEventSupply = LoadEventSupply.open(url, secretKey, chart, run);
     try {
       OpenLoopLoadGenerator generator =

@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -192,5 +193,10 @@ final class SeatMapSnapshot {
   /** Whether nothing is left to sell and nothing can come back. */
   boolean soldOut() {
     return free == 0 && held == 0;
+  }
+
+  /** Returns the labels of the available objects other than areas, best first. */
+  List<String> freeLabels(ClientVenueModel venue) {
+    return Arrays.stream(freeBestFirst).mapToObj(venue::label).toList();
   }
 }

@@ -4,9 +4,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -59,9 +57,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
     this.pool = new ConnectionPool(options.urls(), options.secretKey(), options.clients());
     this.caller = new RetryingCaller(pool, EAGER, new LoadStatistics());
     this.lastStartNanos = new long[options.clients()];
-    byte[] name = new byte[6];
-    new SecureRandom().nextBytes(name);
-    this.run = HexFormat.of().formatHex(name);
+    this.run = LoadHttpRequest.randomHex(6);
     this.lastAckNanos = System.nanoTime();
   }
 
@@ -108,11 +104,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
     String path = "/v1/events/" + options.event();
     ClientVenueModel venue = ChartResponseParser.read(get(path + "/chart"));
     SeatMapSnapshot map = SeatMapSnapshot.parse(venue, get(path + "/objects"));
-    List<String> seats = new ArrayList<>();
-    for (int rank = 0; rank < map.freeObjects(); rank++) {
-      seats.add(venue.label(map.freeObject(rank)));
-    }
-    return seats;
+    return map.freeLabels(venue);
   }
 
   private String get(String path) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.ExecutableFinder;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.PortWaiter;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** Starts a proxy in front of a cluster. */
 final class ProxyProcesses {
@@ -54,23 +54,9 @@ final class ProxyProcesses {
 
   static PurchaseTarget gateway(SeatkeeperDeployment nodes, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
-    Path config = nodes.folder().resolve("gateway.yaml");
-    Files.writeString(
-        config,
-        """
-        port: 0
-        node: {roles: [gateway]}
-        gateway: {nodes: [%s], plain-text: true}
-        """
-            .formatted(
-                nodes.gatewayPorts().stream()
-                    .map(port -> "'" + HOST + ":" + port + "'")
-                    .collect(Collectors.joining(", "))));
     NodeProcess gateway =
-        NodeProcess.start(
-            nodes.folder().resolve("gateway.log"), List.of("--config", config.toString()));
-    ShutdownCleanup.Part stop = gateway::close;
-    cleanup.add(stop);
+        new NodeLauncher(nodes.folder(), cleanup)
+            .startGateway(nodes.folder().resolve("gateway.log"), "", nodes.gatewayPorts());
     return nodes.at(PurchaseSystem.GATEWAY3, gateway.url(), List.of(gateway.pid()));
   }
 }

@@ -25,7 +25,6 @@ final class PurchaseBench {
   /** A system is warm when its JIT compilers take less than this share of a core. */
   private static final double WARM_SHARE = 0.1;
 
-  private static final double NANOS_PER_SECOND = 1e9;
   private static final double THOUSAND = 1e3;
 
   private final Options options;
@@ -78,7 +77,7 @@ final class PurchaseBench {
         warmLog(target, nodes);
       }
       measurePurchases(target, new PurchaseReport(options));
-      share = meter.compiling().toNanos() / NANOS_PER_SECOND / meter.seconds();
+      share = meter.compilingShare();
     }
     if (share > WARM_SHARE && options.warm().isPositive()) {
       progress.accept(

@@ -7,7 +7,7 @@ import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ExecutableFinder;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,30 +118,29 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
         new PurchaseBench.Options(
             clients, purchases, turns, Duration.ofSeconds(warmSeconds), pendingMails);
     K6CrossCheck crossCheck = k6Script == null ? null : crossCheck(k6Script, options);
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      Path disk = cleanup.add(TemporaryFolder.create("seatkeeper-disk-")).path();
-      long before = FsyncProbe.durableWritesPerSecond(disk);
-      List<PurchaseTarget> targets = start(wanted, cleanup);
-      PurchaseReport report = new PurchaseBench(options, System.out::println).measure(targets);
-      long after = FsyncProbe.durableWritesPerSecond(disk);
-      System.out.println(report.text());
-      for (PurchaseTarget target : targets) {
-        if (crossCheck != null
-            && target.system() == PurchaseSystem.SEATKEEPER1
-            && target.deployment() instanceof SeatkeeperDeployment node) {
-          System.out.println(crossCheck.measure(target, node));
-        }
-      }
-      System.out.printf(
-          Locale.ROOT,
-          "%n%d cores, shared with the clients; the disk does %,d to %,d fsyncs per second%n",
-          Runtime.getRuntime().availableProcessors(),
-          Math.min(before, after),
-          Math.max(before, after));
-      return ExitCode.WELL;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    return NodeLauncher.runCommand(
+        "seatkeeper-disk-",
+        launcher -> {
+          long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
+          List<PurchaseTarget> targets = start(wanted, launcher.cleanup());
+          PurchaseReport report = new PurchaseBench(options, System.out::println).measure(targets);
+          long after = FsyncProbe.durableWritesPerSecond(launcher.folder());
+          System.out.println(report.text());
+          for (PurchaseTarget target : targets) {
+            if (crossCheck != null
+                && target.system() == PurchaseSystem.SEATKEEPER1
+                && target.deployment() instanceof SeatkeeperDeployment node) {
+              System.out.println(crossCheck.measure(target, node));
+            }
+          }
+          System.out.printf(
+              Locale.ROOT,
+              "%n%d cores, shared with the clients; the disk does %,d to %,d fsyncs per second%n",
+              Runtime.getRuntime().availableProcessors(),
+              Math.min(before, after),
+              Math.max(before, after));
+          return ExitCode.WELL;
+        });
   }
 
   private K6CrossCheck crossCheck(Path script, PurchaseBench.Options options) {

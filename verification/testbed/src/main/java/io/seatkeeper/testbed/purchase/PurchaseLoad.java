@@ -1,49 +1,44 @@
 package io.seatkeeper.testbed.purchase;
 
-import io.seatkeeper.testbed.load.NonBlockingConnectionPool;
+import io.seatkeeper.testbed.harness.ClosedLoopDriver;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Closed-loop load from the calling thread: a client starts the next purchase when it has finished
  * one. A step's latency includes its retries and the wait for a pooled connection.
  */
-final class PurchaseLoad implements AutoCloseable, NonBlockingConnectionPool.Listener<Purchase> {
+final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Purchase> {
   private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
   private static final int HISTOGRAM_DIGITS = 3;
 
   private final PurchaseProtocol protocol;
   private final int clients;
-  private final NonBlockingConnectionPool<Purchase> connections;
-  private final Queue<Purchase> ready = new ArrayDeque<>();
+  private final ClosedLoopDriver<Purchase> driver;
   private Iterator<Purchase> unstarted = Collections.emptyIterator();
   private List<PurchaseStep> steps = List.of();
   private Map<PurchaseStep, Histogram> micros = Map.of();
   private long progressNanos;
-  private @Nullable IOException failure;
 
   PurchaseLoad(PurchaseTarget target, int clients) throws IOException {
     this.protocol = target.protocol();
     this.clients = clients;
-    this.connections =
-        new NonBlockingConnectionPool<>(
-            List.of(target.address()), protocol::greet, protocol.parser(), this);
-    try {
-      connections.open(Math.min(clients, target.maxConnections()));
-    } catch (IOException e) {
-      connections.close();
-      throw e;
-    }
+    this.driver =
+        new ClosedLoopDriver<>(
+            target.system().toString(),
+            List.of(target.address()),
+            Math.min(clients, target.maxConnections()),
+            protocol::greet,
+            protocol.parser(),
+            this);
   }
 
   /**
@@ -61,12 +56,8 @@ final class PurchaseLoad implements AutoCloseable, NonBlockingConnectionPool.Lis
     for (int client = 0; client < clients; client++) {
       startNext();
     }
-    while (!ready.isEmpty() || connections.busy() > 0) {
-      send();
-      connections.hear();
-      if (failure != null) {
-        throw failure;
-      }
+    while (driver.hasPendingRequests()) {
+      driver.poll();
       if (System.nanoTime() - progressNanos > STEP_TIMEOUT.toNanos()) {
         throw new IOException("No step was completed for " + STEP_TIMEOUT.toSeconds() + " s.");
       }
@@ -84,30 +75,24 @@ final class PurchaseLoad implements AutoCloseable, NonBlockingConnectionPool.Lis
     purchase.step = step;
     purchase.responses = 0;
     purchase.stepBeganNanos = System.nanoTime();
-    ready.add(purchase);
-  }
-
-  private void send() {
-    while (!ready.isEmpty() && connections.anyIdle()) {
-      Purchase purchase = ready.remove();
-      connections.ask(purchase, protocol.request(steps.get(purchase.step), purchase));
-    }
+    driver.enqueue(purchase);
   }
 
   @Override
-  public void answered(Purchase purchase) {
+  public ByteBuffer encodeRequest(Purchase purchase) {
+    return protocol.request(steps.get(purchase.step), purchase);
+  }
+
+  @Override
+  public void onResponse(Purchase purchase) throws IOException {
     PurchaseStep step = steps.get(purchase.step);
-    try {
-      if (protocol.isDone(step, purchase)) {
-        finish(step, purchase);
-      } else {
-        purchase.responses++;
-        ready.add(purchase);
-      }
-      send();
-    } catch (IOException e) {
-      failure = e;
+    if (protocol.isDone(step, purchase)) {
+      finish(step, purchase);
+    } else {
+      purchase.responses++;
+      driver.enqueue(purchase);
     }
+    driver.sendQueued();
   }
 
   private void finish(PurchaseStep step, Purchase purchase) {
@@ -124,12 +109,12 @@ final class PurchaseLoad implements AutoCloseable, NonBlockingConnectionPool.Lis
 
   /** A proxy closes idle connections. The request is repeated with its idempotency key. */
   @Override
-  public void lost(Purchase purchase) {
-    ready.add(purchase);
+  public boolean retriesLostRequests() {
+    return true;
   }
 
   @Override
   public void close() {
-    connections.close();
+    driver.close();
   }
 }

@@ -8,8 +8,8 @@ import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.vertx.core.json.JsonArray;
@@ -70,15 +70,12 @@ final class SeatkeeperDeployment implements Deployment {
       ProgramClasspath build,
       ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
-    Path folder = cleanup.add(TemporaryFolder.create("seatkeeper-purchase-")).path();
+    NodeLauncher launcher = NodeLauncher.inTemporaryFolder("seatkeeper-purchase-", cleanup);
     MessageSink mails = cleanup.add(MessageSink.ofMails());
     MessageSink webhooks = cleanup.add(MessageSink.ofWebhooks());
     LocalCluster cluster =
-        cleanup.add(
-            LocalCluster.in(
-                new LocalCluster.Options(nodes, shards, false, FreePort.any(), folder),
-                ClusterProcessFactory.processes(surroundings),
-                _ -> {}));
+        launcher.prepareCluster(
+            nodes, shards, ClusterProcessFactory.processes(surroundings), _ -> {});
     List<Integer> gatewayPorts = new ArrayList<>();
     for (LocalNode node : cluster.nodes()) {
       gatewayPorts.add(FreePort.any());
@@ -88,7 +85,7 @@ final class SeatkeeperDeployment implements Deployment {
     cluster.runs(build);
     cluster.start();
     SeatkeeperDeployment deployment =
-        new SeatkeeperDeployment(cluster, folder, gatewayPorts, mails, webhooks);
+        new SeatkeeperDeployment(cluster, launcher.folder(), gatewayPorts, mails, webhooks);
     try (EventSetup setup = deployment.setup()) {
       setup.importDrawing(CHART, BenchVenueLayout.drawing());
       setup.replace("/v1/profile", new JsonObject().put("name", "Harbour Arena"));

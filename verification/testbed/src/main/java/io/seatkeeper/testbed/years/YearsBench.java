@@ -1,8 +1,7 @@
 package io.seatkeeper.testbed.years;
 
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.harness.ProcessorTime;
-import io.seatkeeper.testbed.harness.ThreadStatistics;
+import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.years.PageRequests.PageRequest;
 import io.seatkeeper.testbed.years.YearsReport.Cost;
@@ -162,26 +161,12 @@ final class YearsBench {
   /** Both at once. Time advances by a minute, so that the tasks of every minute are included. */
   private Cost idleCpu(YearsNodeProcess small, YearsNodeProcess large)
       throws IOException, InterruptedException {
-    CpuMeter ofTenth = CpuMeter.start(small.pid());
-    CpuMeter ofWhole = CpuMeter.start(large.pid());
+    CpuMeter ofTenth = new CpuMeter(List.of(small.pid()));
+    CpuMeter ofWhole = new CpuMeter(List.of(large.pid()));
     small.advance(MINUTE);
     large.advance(MINUTE);
     Thread.sleep(options.idle());
-    return new Cost("idle CPU", "%", ofTenth.percent(), ofWhole.percent(), "");
-  }
-
-  /** A process's share of a core, without its JIT compilers. */
-  private record CpuMeter(long pid, ProcessorTime total, ThreadStatistics threads, long began) {
-    static CpuMeter start(long pid) {
-      ProcessorTime total = new ProcessorTime(List.of(pid));
-      total.begin();
-      return new CpuMeter(pid, total, new ThreadStatistics(List.of(pid)), System.nanoTime());
-    }
-
-    double percent() {
-      Duration compiling = new ThreadStatistics(List.of(pid)).compilingSince(threads);
-      return 100.0 * total.sinceBegin().minus(compiling).toNanos() / (System.nanoTime() - began);
-    }
+    return new Cost("idle CPU", "%", ofTenth.percentOfCore(), ofWhole.percentOfCore(), "");
   }
 
   private List<Cost> latencies(List<PageRequest> ofTenth, List<PageRequest> ofWhole)

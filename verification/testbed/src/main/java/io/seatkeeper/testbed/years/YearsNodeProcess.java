@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.years;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -11,7 +11,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -40,18 +39,15 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
    */
   static YearsNodeProcess start(Path folder, Duration offset) throws IOException {
     Files.createDirectories(folder);
-    List<String> command = new ArrayList<>(NodeProcess.javaCommand());
-    command.removeLast();
-    command.addAll(
-        List.of(
+    List<String> command =
+        NodeLauncher.javaCommand(
+            YearsNode.class,
             "-Xmx" + HEAP_MB + "m",
             "-XX:+ExitOnOutOfMemoryError",
             // The CPU time of a compiler thread that has ended cannot be subtracted.
             "-XX:-UseDynamicNumberOfCompilerThreads",
-            "-Dhttp.maxConnections=" + OrganiserRequests.CONNECTIONS,
-            YearsNode.class.getName(),
-            folder.toString(),
-            offset.toString()));
+            "-Dhttp.maxConnections=" + OrganiserRequests.CONNECTIONS);
+    command.addAll(List.of(folder.toString(), offset.toString()));
     Process process =
         new ProcessBuilder(command)
             .redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("node.log").toFile()))

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.bench;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.bench.QueueLoadGenerator.Window;
+import io.seatkeeper.testbed.harness.ClosedLoopDriver.Measurement;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -48,7 +48,7 @@ class QueueBenchReportTest {
         List.of(window(bare)));
   }
 
-  private static Window window(double perSecond) {
-    return new Window(perSecond, 1, 2, 3);
+  private static Measurement window(double perSecond) {
+    return new Measurement(perSecond, 1, 2, 3, 4);
   }
 }

@@ -50,7 +50,7 @@ class ClusterDemoTest {
 
   @Test
   void shouldSellOutAndEndWithOneLineOfJson() throws Exception {
-    int exitCode = demo(new ClusterDemo.Options(20, 1, 60, true, 0, 1, null, false)).sell(_ -> 0);
+    int exitCode = demo(new Demo.Options(20, 1, 60, true, 0, 1, null, false)).sell(_ -> 0);
 
     assertThat(exitCode).isEqualTo(ExitCode.WELL);
     JsonObject report = new JsonObject(lines().getLast());
@@ -65,7 +65,7 @@ class ClusterDemoTest {
   @Test
   void shouldKillAShardsLeaderAndSayWhenItIsBack() throws Exception {
     Deque<Character> keys = new ArrayDeque<>(List.of('k'));
-    ClusterDemo.Keys typist =
+    Demo.Keys typist =
         millis -> {
           Thread.sleep(millis);
           return keys.isEmpty()
@@ -73,7 +73,7 @@ class ClusterDemoTest {
               : keys.poll();
         };
 
-    int exitCode = demo(new ClusterDemo.Options(20, 1, 60, false, 0, 1, null, false)).sell(typist);
+    int exitCode = demo(new Demo.Options(20, 1, 60, false, 0, 1, null, false)).sell(typist);
 
     assertThat(exitCode).isEqualTo(ExitCode.WELL);
     assertThat(program.calls()).contains("kill n1").endsWith("serve n1");
@@ -85,7 +85,7 @@ class ClusterDemoTest {
 
   @Test
   void shouldKillANodeAgainAndAgainAsItsSeedSays() throws Exception {
-    ClusterDemo.Keys typist =
+    Demo.Keys typist =
         millis -> {
           Thread.sleep(millis);
           return program.calls().stream().filter(call -> call.startsWith("kill ")).count() < 2
@@ -93,13 +93,13 @@ class ClusterDemoTest {
               : 'q';
         };
 
-    int exitCode = demo(new ClusterDemo.Options(20, 1, 60, false, 1, 7, null, false)).sell(typist);
+    int exitCode = demo(new Demo.Options(20, 1, 60, false, 1, 7, null, false)).sell(typist);
 
     assertThat(exitCode).isEqualTo(ExitCode.WELL);
     assertThat(lines()).contains("  nodes killed: 2");
   }
 
-  private ClusterDemo demo(ClusterDemo.Options options) {
+  private ClusterDemo demo(Demo.Options options) {
     return new ClusterDemo(
         DRAWING,
         options,
