@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
  * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link
  * WaitingRoomRules} with {@link QueueDrawRules}, {@link OrderRules}, {@link TicketRules}, {@link
- * WaitingListRules}, {@link TokenRules}, {@link ShardPlacementRules}, {@link ArchiveRules} and
+ * WaitingListRules} with {@link WaitingListOfferRules}, {@link TokenRules}, {@link ShardPlacementRules}, {@link ArchiveRules} and
  * {@link CacheEvictionRules}. A rule first validates everything, in the order of the engine's
  * rejections, and changes state only below the blank line.
  */
@@ -74,9 +74,10 @@ public final class NaiveShard extends NaiveView {
   private final BookingRules bookingRules = new BookingRules(this, saleRules);
   private final ReleaseRules releaseRules = new ReleaseRules(this);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
-  private final WaitingListRules listRules = new WaitingListRules(this, releaseRules);
+  private final WaitingListOfferRules offerRules = new WaitingListOfferRules(this, releaseRules);
+  private final WaitingListRules listRules = new WaitingListRules(this, offerRules);
   final TicketRules ticketRules =
-      new TicketRules(this, releaseRules, listRules, orderRules.correctionRules);
+      new TicketRules(this, releaseRules, offerRules, orderRules.correctionRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
   private final ShardPlacementRules placementRules = new ShardPlacementRules(this::aboutToChange);
   final ArchiveRules archiveRules = new ArchiveRules(this);
@@ -159,7 +160,7 @@ public final class NaiveShard extends NaiveView {
     for (NaiveEvent event : causes.isEmpty() ? List.<NaiveEvent>of() : events.values()) {
       List<Change> its = causes.stream().filter(change -> change.event() == event.number).toList();
       ticketRules.followUp(event, its);
-      listRules.followUp(event, its);
+      offerRules.followUp(event, its);
     }
     followUps.addAll(changes.subList(from + causes.size(), changes.size()));
   }

@@ -374,7 +374,7 @@ final class OrderRules {
     int freed = 0;
     for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
       NaiveEvent event = shard.events.get(line.event());
-      if (event != null && !WaitingListRules.keepsPlaces(event, order)) {
+      if (event != null && !WaitingListOfferRules.keepsPlaces(event, order)) {
         free(line, order, reason);
         freed++;
       }

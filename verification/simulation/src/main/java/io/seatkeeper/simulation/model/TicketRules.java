@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
 final class TicketRules {
   private final NaiveShard shard;
   private final ReleaseRules releaseRules;
-  private final WaitingListRules listRules;
+  private final WaitingListOfferRules offerRules;
   private final CorrectionRules correctionRules;
 
   TicketRules(
       NaiveShard shard,
       ReleaseRules releaseRules,
-      WaitingListRules listRules,
+      WaitingListOfferRules offerRules,
       CorrectionRules correctionRules) {
     this.shard = shard;
     this.releaseRules = releaseRules;
-    this.listRules = listRules;
+    this.offerRules = offerRules;
     this.correctionRules = correctionRules;
   }
 
@@ -181,7 +181,7 @@ final class TicketRules {
     }
     holders.removeIf(
         token -> token == 0 || object.heldBy(token) == 0 || !shard.openOrders(token).isEmpty());
-    boolean free = WaitingListRules.room(object) > 0;
+    boolean free = WaitingListOfferRules.room(object) > 0;
     ModelRejection.when(
         (!offer.buyerOrder().isEmpty() && action == TicketAction.WITHDRAW_RETURN)
             || (!free && holders.isEmpty()),
@@ -192,9 +192,9 @@ final class TicketRules {
     int objects = 1;
     WaitingListEntry entry = free ? null : event.waitingList.offerOf(holders.getLast());
     if (entry != null) {
-      objects += listRules.end(event, entry, Status.WAITING);
+      objects += offerRules.end(event, entry, Status.WAITING);
     } else if (!free) {
-      listRules.release(object, 1, holders.getLast());
+      offerRules.release(object, 1, holders.getLast());
       objects++;
     }
     correctionRules.book(new OrderLine(event.number, object.index, 1, "", 0, 0), order);
@@ -222,14 +222,14 @@ final class TicketRules {
                 .takeWhile(part -> !part.channel().isEmpty())
                 .mapToInt(part -> part.capacity() - object.taken(part.channel()))
                 .sum();
-    checkLeavesReturns(object, Math.min(quantity - inChannels, WaitingListRules.room(object)));
+    checkLeavesReturns(object, Math.min(quantity - inChannels, WaitingListOfferRules.room(object)));
   }
 
   void checkLeavesReturns(NaiveObject object, int taken) {
     ModelRejection.when(
         shard.behaviourVersion >= 24
             && taken > 0
-            && offers(object, false).size() > Math.max(0, WaitingListRules.room(object) - taken),
+            && offers(object, false).size() > Math.max(0, WaitingListOfferRules.room(object) - taken),
         Rejection.PLACE_OFFERED,
         object.drawn.label());
   }
@@ -304,7 +304,7 @@ final class TicketRules {
     long claimed =
         offers(object, true).stream().filter(offer -> inOpenOrder(object, offer) > 0).count();
     return offers(object, false).size()
-        > (object.drawn.isGone() ? 0 : Math.max(0, WaitingListRules.room(object) + held - claimed));
+        > (object.drawn.isGone() ? 0 : Math.max(0, WaitingListOfferRules.room(object) + held - claimed));
   }
 
   private static List<Offer> offers(NaiveObject object, boolean booked) {

@@ -1,0 +1,333 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.chart.Category;
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.simulation.queue.NaiveWaitingList;
+import io.seatkeeper.simulation.resale.NaiveTierBudget;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Model rules for allocating places to a waiting list. Each offer recomputes everything. */
+final class WaitingListOfferRules {
+  static final long THIRTY_DAYS_MILLIS = 30L * 24 * 60 * 60 * 1000;
+
+  private final NaiveShard shard;
+  private final ReleaseRules releaseRules;
+
+  WaitingListOfferRules(NaiveShard shard, ReleaseRules releaseRules) {
+    this.shard = shard;
+    this.releaseRules = releaseRules;
+  }
+
+  /** Whether the places of an order that ends stay with an offer. */
+  static boolean keepsPlaces(NaiveEvent event, OrderView order) {
+    return event.shard.behaviourVersion >= 24
+        && order.state() == OrderState.OPEN
+        && event.waitingList.offerOf(order.token()) != null;
+  }
+
+  /** Ends offers that were bought or lost, then allocates if anything has made room. */
+  void followUp(NaiveEvent event, List<Change> changes) {
+    Set<Integer> returned = new TreeSet<>();
+    boolean reallocate = false;
+    for (Change change : changes) {
+      if (change instanceof ObjectChanged object) {
+        endOffer(event, object);
+        if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
+          returned.add(object.object());
+        }
+      } else if (change instanceof Change.OrderChanged order) {
+        reallocate |=
+            shard.behaviourVersion >= 24
+                && (order.state().isBooked()
+                    ? event.prices.hasTiers()
+                    : order.state() != OrderState.OPEN);
+      } else if (change instanceof EventChanged fact) {
+        reallocate |= shard.behaviourVersion >= 24 && fact.fact() == EventFact.PRICED;
+        reallocate |= fact.fact().name().matches("WAITING_LIST_.*|SALE_.*|DELETED|BROUGHT_BACK");
+        if (fact.fact() == EventFact.CHART_CHANGED) {
+          event.objects.forEach(object -> returned.add(object.index));
+        }
+      }
+    }
+    if ((reallocate || !returned.isEmpty()) && !event.waitingList.entries.isEmpty()) {
+      allocate(event, returned);
+    }
+  }
+
+  private void endOffer(NaiveEvent event, ObjectChanged change) {
+    WaitingListEntry entry = event.waitingList.offerOf(change.token());
+    if (entry != null && change.reason() == Reason.BOOKED) {
+      announce(event, entry.in(Status.PURCHASED));
+    } else if (entry != null && event.peopleHeldBy(entry.token()) == 0) {
+      Status next =
+          switch (change.reason()) {
+            case EXPIRED -> Status.EXPIRED;
+            case STATUS_CHANGED -> Status.WAITING;
+            default -> Status.DECLINED;
+          };
+      announce(event, entry.in(entry.status() == Status.ALLOCATED ? Status.WAITING : next));
+    }
+  }
+
+  private void allocate(NaiveEvent event, Set<Integer> returned) {
+    NaiveWaitingList list = event.waitingList;
+    dropToken(event);
+    boolean closed =
+        list.header.mode() == Mode.CLOSED
+            || event.sale.state() == SaleState.CLOSED
+            || event.deleted();
+    for (WaitingListEntry entry : closed ? list.offers() : List.<WaitingListEntry>of()) {
+      if (shard.openOrders(entry.token()).isEmpty()) {
+        end(event, entry, Status.WAITING);
+      }
+    }
+    boolean offering =
+        !closed && list.header.mode() == Mode.OPEN && event.sale.state() == SaleState.ON_SALE;
+    while (offering) {
+      offering = offerOnce(event, false) || (event.prices.hasTiers() && offerOnce(event, true));
+    }
+    Map<String, Integer> kept = new TreeMap<>();
+    for (NaiveObject object : held(event, list.header.holdToken())) {
+      int quantity = object.heldBy(list.header.holdToken());
+      release(
+          object, quantity - (closed ? 0 : keep(object, quantity, kept)), list.header.holdToken());
+    }
+    for (int index : closed ? Set.<Integer>of() : returned) {
+      NaiveObject object = event.objects.get(index);
+      int quantity = keep(object, room(object), kept);
+      if (quantity > 0 && list.header.holdToken() == 0) {
+        long token = issueToken(event);
+        list.header = list.header.holdingWith(token);
+      }
+      hold(object, quantity, list.header.holdToken());
+    }
+    dropToken(event);
+  }
+
+  private int keep(NaiveObject object, int most, Map<String, Integer> kept) {
+    if (!isEligible(object)) {
+      return 0;
+    }
+    String category = categories(object.event).get(object.drawn.category());
+    int quantity =
+        Math.min(
+            most,
+            object.event.waitingList.ticketsWanted(category) - kept.getOrDefault(category, 0));
+    kept.merge(category, quantity, Integer::sum);
+    return quantity;
+  }
+
+  private void dropToken(NaiveEvent event) {
+    long token = event.waitingList.header.holdToken();
+    if (held(event, token).isEmpty() || !shard.openOrders(token).isEmpty()) {
+      event.waitingList.header = event.waitingList.header.holdingWith(0);
+    }
+  }
+
+  /** Serves the first entry of the whole list for which the entries before it leave enough. */
+  private boolean offerOnce(NaiveEvent event, boolean anyPlaces) {
+    NaiveWaitingList list = event.waitingList;
+    long setAside = list.header.holdToken();
+    Map<String, List<List<NaiveObject>>> left = new TreeMap<>();
+    Set<String> largestSaved = new TreeSet<>();
+    for (WaitingListEntry entry : List.copyOf(list.entries)) {
+      for (String category : categories(event)) {
+        if (!list.waitingFor(category).contains(entry)) {
+          continue;
+        }
+        List<List<NaiveObject>> groups =
+            left.computeIfAbsent(category, _ -> groups(event, category, setAside, anyPlaces));
+        if (anyPlaces && entry.demand().quantity() > unsold(event, category)) {
+          groups.clear();
+        }
+        List<NaiveObject> chosen = choose(entry.demand(), groups);
+        if (!chosen.isEmpty()) {
+          list.firstInLine(category).stream()
+              .takeWhile(each -> WaitingListEntry.compareTurns(each, entry) < 0)
+              .forEach(each -> list.put(each.passedOnce()));
+          long token = issueToken(event);
+          for (NaiveObject object : chosen.stream().distinct().toList()) {
+            int quantity = Collections.frequency(chosen, object);
+            release(object, Math.min(quantity, object.heldBy(setAside)), setAside);
+            hold(object, quantity, token);
+          }
+          announce(event, entry.allocated(token));
+          return true;
+        }
+        boolean saves = entry.passed() >= 5 && list.firstInLine(category).contains(entry);
+        if (saves && entry.demand().split()) {
+          groups.clear();
+        } else if (saves && !groups.isEmpty() && largestSaved.add(category)) {
+          groups.removeLast();
+        }
+      }
+    }
+    return false;
+  }
+
+  /** One object for each ticket; none if the party does not fit. */
+  static List<NaiveObject> choose(Demand demand, List<List<NaiveObject>> groups) {
+    for (List<NaiveObject> group : groups) {
+      if (group.size() >= demand.quantity()) {
+        return group.subList(0, demand.quantity());
+      }
+    }
+    List<NaiveObject> all = groups.reversed().stream().flatMap(List::stream).toList();
+    return demand.split() && all.size() >= demand.quantity()
+        ? all.subList(0, demand.quantity())
+        : List.of();
+  }
+
+  /** Adjacent seats, or an area once for each place in it; the smallest first. */
+  List<List<NaiveObject>> groups(
+      NaiveEvent event, String category, long token, boolean anyPlaces) {
+    Map<NaiveObject, Integer> offerable =
+        offerable(event, category, token, anyPlaces ? Long.MAX_VALUE : unsold(event, category));
+    List<List<NaiveObject>> groups = new ArrayList<>();
+    for (int spot = 0; spot < event.venue.spotCount(); spot++) {
+      NaiveObject object = event.objects.get(event.venue.objectAt(spot));
+      int places = offerable.getOrDefault(object, 0);
+      if (places > 0) {
+        if (groups.isEmpty() || !isBeside(groups.getLast().getLast(), object)) {
+          groups.add(new ArrayList<>());
+        }
+        groups.getLast().addAll(Collections.nCopies(places, object));
+      }
+    }
+    groups.sort(Comparator.comparingInt(List::size));
+    return groups;
+  }
+
+  long unsold(NaiveEvent event, String category) {
+    return new NaiveTierBudget(shard, event, 0).unsold(categories(event).indexOf(category));
+  }
+
+  private Map<NaiveObject, Integer> offerable(
+      NaiveEvent event, String category, long token, long unsold) {
+    Map<NaiveObject, Integer> places = new HashMap<>();
+    List<NaiveObject> objects =
+        event.objects.stream()
+            .filter(
+                object ->
+                    !object.drawn.isGone()
+                        && room(object) + object.heldBy(token) > 0
+                        && categories(event).get(object.drawn.category()).equals(category)
+                        && isEligible(object))
+            .sorted(Comparator.comparingInt(object -> object.isArea() ? -1 : object.spot()))
+            .toList();
+    long left = unsold;
+    for (NaiveObject object : objects) {
+      int room = room(object) + object.heldBy(token);
+      int returned =
+          unsold == Long.MAX_VALUE
+              ? 0
+              : Math.min(room, new NaiveTierBudget(shard, event, 0).returned(object.index));
+      int more = (int) Math.min(left, room - returned);
+      left -= more;
+      places.put(object, returned + more);
+    }
+    return places;
+  }
+
+  private static boolean isBeside(NaiveObject left, NaiveObject right) {
+    Venue venue = left.event.venue;
+    return !left.isArea()
+        && !right.isArea()
+        && left.spot() + 1 == right.spot()
+        && venue.runAt(left.spot()) >= 0
+        && venue.runAt(left.spot()) == venue.runAt(right.spot())
+        && left.drawn.section() == right.drawn.section();
+  }
+
+  private boolean isEligible(NaiveObject object) {
+    boolean offered =
+        object.event.returns().stream().anyMatch(offer -> offer.ticket().object() == object.index);
+    boolean seat = object.drawn.kind() == ObjectKind.SEAT && (object.channel.isEmpty() || offered);
+    return (seat || object.isArea())
+        && object.forSale
+        && !object.blocked()
+        && !object.drawn.accessible()
+        && !object.drawn.companion();
+  }
+
+  static int room(NaiveObject object) {
+    return object.isArea()
+        ? object.allotments().getFirst().capacity() - object.taken("")
+        : object.isFree() ? 1 : 0;
+  }
+
+  static List<String> categories(NaiveEvent event) {
+    return event.venue.categories().stream().map(Category::key).toList();
+  }
+
+  private long issueToken(NaiveEvent event) {
+    event.waitingList.header = event.waitingList.header.issuedToken();
+    long token = event.waitingList.header.latestToken(event.number, shard.wallMillis);
+    shard.tokens.add(
+        new NaiveToken(
+            token,
+            event.workspace,
+            "token:" + Long.toHexString(token),
+            shard.now + THIRTY_DAYS_MILLIS));
+    return token;
+  }
+
+  List<NaiveObject> held(NaiveEvent event, long number) {
+    NaiveToken token = shard.knownToken(number);
+    return token == null
+        ? List.of()
+        : token.held.stream().filter(object -> object.event == event).toList();
+  }
+
+  private void hold(NaiveObject object, int quantity, long token) {
+    if (quantity > 0) {
+      HoldRules.take(
+          shard,
+          Objects.requireNonNull(shard.knownToken(token)),
+          object,
+          quantity,
+          ChannelAccess.GENERAL);
+    }
+  }
+
+  void release(NaiveObject object, int quantity, long token) {
+    if (quantity > 0) {
+      releaseRules.release(object, quantity, token, "");
+    }
+  }
+
+  int end(NaiveEvent event, WaitingListEntry entry, Status next) {
+    List<NaiveObject> held = held(event, entry.token());
+    held.forEach(object -> release(object, object.heldBy(entry.token()), entry.token()));
+    announce(event, entry.in(next));
+    return held.size();
+  }
+
+  void announce(NaiveEvent event, WaitingListEntry entry) {
+    event.waitingList.put(entry);
+    shard.changed(event.eventChanged(EventFact.WAITING_LIST_ENTRY, entry.detail()));
+  }
+}
