@@ -1,11 +1,12 @@
 package io.seatkeeper.core.engine;
 
+import static io.seatkeeper.core.engine.EngineFixture.AREA;
+import static io.seatkeeper.core.engine.TierFixture.FAR_FUTURE;
+import static io.seatkeeper.core.engine.TierFixture.following;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
-import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
-import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
@@ -15,69 +16,20 @@ import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Offers and returns with tiers that are yet to open, and in orders of several places. */
 final class TierOfferTest {
-  private static final int AREA = EngineFixture.AREA;
-  private static final long FAR_FUTURE = 4_000_000_000_000L;
-
-  private final ResaleFixture show = new ResaleFixture(VersionedFeature.RETURN_CLAIMS.since());
+  private final TierFixture fixture = new TierFixture();
+  private final ResaleFixture show = fixture.show;
   private final EngineFixture house = show.house;
   private final int event = show.event;
 
-  /** Seats have two tiers, and standing places a type of their own. */
-  private void tiers(int adult, Tier late) {
-    house.done(
-        new SetPrices(
-            event,
-            new Prices(
-                "EUR",
-                0,
-                0,
-                List.of(
-                    new TicketType("adult", "Early", new Tier(adult, 0, 0, "")),
-                    new TicketType("late", "Late", late),
-                    new TicketType("floor", "Floor", new Tier(5, 0, 0, ""))),
-                List.of(
-                    new Price("front", "adult", 800),
-                    new Price("front", "late", 1200),
-                    new Price("back", "floor", 500)))));
-  }
-
-  private static Tier following(int quantity, long from) {
-    return new Tier(quantity, from, 0, "adult");
-  }
-
-  private void offerTwoSeats() {
-    tiers(1, following(1, FAR_FUTURE));
-    show.join(1, 2);
-    tiers(1, following(2, 0));
-  }
-
-  private void offerReturn() {
-    show.sell("seller", 0);
-    house.done(show.offering("seller", 0));
-  }
-
-  private OrderItem item(int object, String type) {
-    return OrderFixture.seat(event, object, type);
-  }
-
-  private CorrectOrder exchange(String order, int from, NewPlace... to) {
-    return new CorrectOrder(event, order, 0, List.of(item(from, "")), List.of(to), 0, 0);
-  }
-
-  private NewPlace place(int seat, String type) {
-    return new NewPlace(item(seat, type), NewPlace.CURRENT);
-  }
-
   @Test
   void shouldNotOfferTheTicketsOfATierThatStartsLater() {
-    tiers(1, following(1, FAR_FUTURE));
+    fixture.setTiers(1, following(1, FAR_FUTURE));
 
     show.join(1, 2);
 
@@ -86,25 +38,25 @@ final class TierOfferTest {
 
   @Test
   void shouldOfferTicketsOfTwoConsecutiveTiers() {
-    offerTwoSeats();
+    fixture.offerTwoSeats();
 
     assertThat(show.offered(1)).hasSize(2);
   }
 
   @Test
   void shouldSellTheTicketsThatNoOfferNeeds() {
-    offerTwoSeats();
+    fixture.offerTwoSeats();
     house.done(house.hold(9, event, 3));
     house.done(house.holdArea(9, event, 1));
 
-    house.done(show.orders.open(event, "other", 9, item(3, "adult"), item(AREA, "floor")));
+    house.done(show.orders.open(event, "other", 9, fixture.item(3, "adult"), fixture.item(AREA, "floor")));
 
     assertThat(show.order("other").total()).isEqualTo(1300);
   }
 
   @Test
   void shouldNotCountAnOfferTwiceWhileItsOrderIsOpen() {
-    offerTwoSeats();
+    fixture.offerTwoSeats();
     house.done(show.orders.open(event, "fan", show.entry(1).token()));
 
     show.open("other", 3);
@@ -114,8 +66,8 @@ final class TierOfferTest {
 
   @Test
   void shouldEndASuspendedOfferWhoseTierHasShrunk() {
-    offerTwoSeats();
-    tiers(1, following(2, FAR_FUTURE));
+    fixture.offerTwoSeats();
+    fixture.setTiers(1, following(2, FAR_FUTURE));
 
     house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
 
@@ -124,31 +76,31 @@ final class TierOfferTest {
 
   @Test
   void shouldSellAReturnedSeatBeforeTheNextTierStarts() {
-    tiers(1, following(1, FAR_FUTURE));
-    offerReturn();
+    fixture.setTiers(1, following(1, FAR_FUTURE));
+    fixture.offerReturn();
     house.done(house.hold(9, event, 0));
 
-    house.done(show.orders.open(event, "buyer", 9, item(0, "late")));
+    house.done(show.orders.open(event, "buyer", 9, fixture.item(0, "late")));
 
     assertThat(show.order("buyer").total()).isEqualTo(800);
   }
 
   @Test
   void shouldRejectAnUnknownTypeForAReturnedSeat() {
-    offerReturn();
+    fixture.offerReturn();
     house.done(house.hold(9, event, 0));
 
     house.refused(
-        show.orders.open(event, "buyer", 9, item(0, "unknown")), Rejection.TICKET_TYPE_NOT_OFFERED);
+        show.orders.open(event, "buyer", 9, fixture.item(0, "unknown")), Rejection.TICKET_TYPE_NOT_OFFERED);
   }
 
   @Test
   void shouldKeepTheTypeOfAnUnsoldSeatBesideAReturnedOne() {
-    offerReturn();
+    fixture.offerReturn();
     house.done(house.hold(9, event, 0));
     house.done(house.hold(9, event, 1));
 
-    house.done(show.orders.open(event, "buyer", 9, item(1, "child"), item(0, "child")));
+    house.done(show.orders.open(event, "buyer", 9, fixture.item(1, "child"), fixture.item(0, "child")));
 
     assertThat(show.order("buyer").lines())
         .extracting(OrderLine::ticketType)
@@ -157,7 +109,7 @@ final class TierOfferTest {
 
   @Test
   void shouldNotResellInAnotherCurrency() {
-    offerReturn();
+    fixture.offerReturn();
     house.done(
         new SetPrices(
             event,
@@ -173,55 +125,23 @@ final class TierOfferTest {
   }
 
   @Test
-  void shouldNotExchangeIntoASoldOutTier() {
-    tiers(1, following(1, 0));
-    show.sell("first", 0);
-    show.sell("second", 1);
-
-    house.refused(exchange("second", 1, place(2, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
-  }
-
-  @Test
-  void shouldNotExchangeIntoAnUnknownType() {
-    show.sell("first", 0);
-
-    house.refused(
-        exchange("first", 0, place(2, ""), place(3, "unknown")), Rejection.TICKET_TYPE_NOT_OFFERED);
-  }
-
-  @Test
-  void shouldNotExchangeOntoAnOfferedSeat() {
-    offerReturn();
-    show.sell("other", 1);
-
-    house.refused(exchange("other", 1, place(0, "")), Rejection.PLACE_OFFERED);
-  }
-
-  @Test
-  void shouldNotExchangeAtANegativePrice() {
-    show.sell("first", 0);
-
-    house.refused(exchange("first", 0, new NewPlace(item(2, ""), -5)), Rejection.MALFORMED_COMMAND);
-  }
-
-  @Test
   void shouldChangeTheTypeOfOnlyTheReturnedSeatThatNeedsIt() {
-    offerReturn();
+    fixture.offerReturn();
     house.done(house.hold(8, event, 1));
-    house.done(show.orders.open(event, "parent", 8, item(1, "child")));
+    house.done(show.orders.open(event, "parent", 8, fixture.item(1, "child")));
     show.pay("parent");
     house.done(new ChangeTicket(event, "parent", TicketAction.OFFER_RETURN, 1, 0, "child", 0, 0));
     house.done(house.hold(9, event, 0));
     house.done(house.hold(9, event, 1));
 
-    house.done(show.orders.open(event, "buyer", 9, item(0, "child"), item(1, "adult")));
+    house.done(show.orders.open(event, "buyer", 9, fixture.item(0, "child"), fixture.item(1, "adult")));
 
-    assertThat(tickets("buyer")).containsExactly("1 adult", "0 adult");
+    assertThat(fixture.tickets("buyer")).containsExactly("1 adult", "0 adult");
   }
 
   @Test
   void shouldSellUnsoldStandingPlacesWhileTheirTierHasTickets() {
-    tiers(1, following(1, 0));
+    fixture.setTiers(1, following(1, 0));
     house.done(house.holdArea(8, event, 4));
     house.done(show.orders.open(event, "seller", 8, new OrderItem(event, AREA, 4, "floor")));
     show.pay("seller");
@@ -240,7 +160,7 @@ final class TierOfferTest {
 
   @Test
   void shouldChargeTheSellersFeeAfterItWasLowered() {
-    offerReturn();
+    fixture.offerReturn();
     house.done(
         new SetPrices(
             event,
@@ -255,97 +175,11 @@ final class TierOfferTest {
   }
 
   @Test
-  void shouldKeepTheTypeOfASeatThatAnExchangeKeeps() {
-    tiers(1, following(1, 0));
-    show.sell("pair", 0, 1);
-
-    house.done(
-        new CorrectOrder(
-            event,
-            "pair",
-            0,
-            List.of(item(0, ""), item(1, "")),
-            List.of(place(1, ""), place(2, "")),
-            0,
-            0));
-
-    assertThat(tickets("pair")).containsExactly("1 late", "2 adult");
-  }
-
-  @Test
-  void shouldAddTicketsAtTheCurrentTier() {
-    tiers(2, following(1, 0));
-    show.sell("first", 0);
-
-    house.done(exchange("first", 0, place(1, ""), place(2, ""), place(3, "")));
-
-    assertThat(tickets("first")).containsExactly("1 adult", "2 adult", "3 late");
-  }
-
-  @Test
-  void shouldKeepTheTypeOfAnExchangeAtAGivenPrice() {
-    tiers(1, following(1, 0));
-    show.sell("pair", 0, 1);
-
-    house.done(exchange("pair", 1, new NewPlace(item(2, ""), 100)));
-
-    assertThat(tickets("pair")).containsExactly("0 adult", "2 late");
-    assertThat(show.order("pair").total()).isEqualTo(900);
-  }
-
-  private List<String> tickets(String order) {
-    return show.order(order).lines().stream()
-        .map(line -> line.object() + " " + line.ticketType())
-        .toList();
-  }
-
-  @Test
-  void shouldGiveAnAddedTicketTheTierThatAKeptOneLeaves() {
-    tiers(1, following(1, 0));
-    show.sell("first", 0);
-
-    house.done(exchange("first", 0, place(1, ""), place(0, "")));
-
-    assertThat(tickets("first")).containsExactly("1 late", "0 adult");
-  }
-
-  @Test
-  void shouldAskForATypeOnceTheDefaultTierHasEnded() {
-    show.sell("first", 0);
-    house.done(
-        new SetPrices(
-            event,
-            new Prices(
-                "EUR",
-                0,
-                0,
-                List.of(
-                    new TicketType("adult", "Early", new Tier(0, 0, 1, "")),
-                    new TicketType("floor", "Floor"),
-                    new TicketType("late", "Late")),
-                List.of(
-                    new Price("front", "adult", 800),
-                    new Price("back", "floor", 500),
-                    new Price("front", "late", 1200)))));
-
-    house.refused(
-        exchange("first", 0, place(1, ""), place(2, "")), Rejection.TICKET_TYPE_NOT_ON_SALE);
-  }
-
-  @Test
-  void shouldNotAddATicketThatAnOfferNeeds() {
-    offerTwoSeats();
-    show.sell("other", 3);
-
-    house.refused(exchange("other", 3, place(3, ""), place(2, "")), Rejection.TICKET_TYPE_SOLD_OUT);
-  }
-
-  @Test
   void shouldNotLetAFanAddTheTicketOfAnotherOffer() {
-    offerTwoSeats();
-    tiers(1, following(1, 0));
+    fixture.offerTwoSeats();
+    fixture.setTiers(1, following(1, 0));
     show.join(2, 1);
-    tiers(1, following(2, 0));
+    fixture.setTiers(1, following(2, 0));
     house.done(show.starting(2, 60_000));
     long token = show.entry(2).token();
     house.done(house.hold(token, event, 3));
@@ -375,8 +209,8 @@ final class TierOfferTest {
     house.done(house.holdArea(9, event, 1));
 
     house.refused(
-        show.orders.open(event, "other", 9, item(AREA, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
-    house.done(show.orders.open(event, "other", 9, item(AREA, "floor")));
+        show.orders.open(event, "other", 9, fixture.item(AREA, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
+    house.done(show.orders.open(event, "other", 9, fixture.item(AREA, "floor")));
   }
 
   @Test
@@ -402,7 +236,7 @@ final class TierOfferTest {
     house.done(show.change(TicketAction.OFFER_RETURN, "seller", AREA, 1, 0));
     house.done(house.holdArea(9, event, 2));
 
-    house.done(show.orders.open(event, "buyer", 9, item(AREA, "child"), item(AREA, "vip")));
+    house.done(show.orders.open(event, "buyer", 9, fixture.item(AREA, "child"), fixture.item(AREA, "vip")));
 
     assertThat(show.order("buyer").total()).isEqualTo(1400);
   }
