@@ -62,7 +62,7 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
   @Override
   public Outcome carryOut(ChangeChart command) {
     EventState event = selectionCheck.event(command.event());
-    state.setChart(event, Objects.requireNonNull(chart(event, command)));
+    state.events().setChart(event, Objects.requireNonNull(chart(event, command)));
     changes.event(event, EventFact.CHART_CHANGED, Integer.toString(command.chartVersion()));
     return new ChartChanged(event.number(), command.chartVersion());
   }
@@ -97,7 +97,7 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
       return new Refused(Rejection.PRICES_NOT_POSSIBLE, fault);
     }
     int more = next.venue().objectCount() - event.objects().size();
-    return state.eventObjectCount() + more > Limits.EVENT_OBJECTS
+    return state.events().objectCount() + more > Limits.EVENT_OBJECTS
         ? new Refused(Rejection.TOO_MUCH_STATE, "events")
         : null;
   }

@@ -13,6 +13,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.InvariantBrokenException;
+import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -300,10 +301,10 @@ final class CorrectionHandler {
       List<OrderLine> lines = new ArrayList<>(left);
       lines.addAll(taken);
       OrderView corrected =
-          order.corrected(
+          OrderAccounting.applyCorrection(
+              order,
               lines,
-              order
-                  .correctionsSoFar()
+              OrderAccounting.correctionsSoFar(order)
                   .with(paidFor(returned), command.kept())
                   .with(command.event(), -command.allowance()),
               wallMillis);
@@ -319,7 +320,7 @@ final class CorrectionHandler {
                             .numbering(order.lines(), order.corrections().count())));
       }
       if (order.awaitsPayment()) {
-        corrected = corrected.charging(corrected.total());
+        corrected = OrderAccounting.withCharge(corrected, corrected.total());
       }
       boolean follows = VersionedFeature.CAPTURING.isIn(state.behaviourVersion());
       return follows && order.saved() > 0 ? corrected.saving(saved()) : corrected;

@@ -73,10 +73,10 @@ final class DeletionHandler {
       if (keepsDeleted()) {
         makeRoomFor(event);
         if (sells(event)) {
-          state.setSale(event, event.sale().in(SaleState.PAUSED));
+          state.events().setSale(event, event.sale().in(SaleState.PAUSED));
         }
         long until = state.logMillis() + Limits.DELETED_MILLIS;
-        state.setDeletion(event, new Deletion(state.wallMillis(), until));
+        state.events().setDeletion(event, new Deletion(state.wallMillis(), until));
         changes.event(event, EventFact.DELETED, event.key());
       } else {
         forget(event, EventFact.DELETED);
@@ -97,7 +97,7 @@ final class DeletionHandler {
       if (!event.isDeleted()) {
         return new EventUpdated(event.number());
       }
-      return state.eventByKey(event.key()) == null
+      return state.events().findByKey(event.key()) == null
           ? null
           : new Refused(Rejection.EVENT_KEY_TAKEN, event.key());
     }
@@ -105,7 +105,7 @@ final class DeletionHandler {
     @Override
     public Outcome carryOut(BringEventBack command) {
       EventState event = selectionCheck.event(command.event());
-      state.setDeletion(event, Deletion.NONE);
+      state.events().setDeletion(event, Deletion.NONE);
       changes.event(event, EventFact.BROUGHT_BACK, event.key());
       return new EventUpdated(event.number());
     }
@@ -138,11 +138,11 @@ final class DeletionHandler {
   /** Purges deleted events whose retention has ended, unless they have unsettled orders. */
   void forgetWhatIsDue() {
     left.clear();
-    while (state.nextForgettingLogMillis() <= state.logMillis()) {
-      EventState event = state.nextToForget();
+    while (state.events().nextPurgeLogMillis() <= state.logMillis()) {
+      EventState event = state.events().nextToPurge();
       if (has(event, OrderView::isUnsettled)) {
         long later = state.logMillis() + Limits.UNSETTLED_MILLIS;
-        state.setDeletion(event, new Deletion(event.deletion().wallMillis(), later));
+        state.events().setDeletion(event, new Deletion(event.deletion().wallMillis(), later));
       } else {
         forget(event, EventFact.FORGOTTEN);
       }
@@ -188,7 +188,7 @@ final class DeletionHandler {
     }
     List<EventState> kept = new ArrayList<>();
     long objects = event.objects().size();
-    for (EventState other : state.events()) {
+    for (EventState other : state.events().all()) {
       boolean near = other.origin().workspace().equals(event.origin().workspace());
       if (near && other.isDeleted() && !other.isFrozen() && isUnsold(other)) {
         kept.add(other);

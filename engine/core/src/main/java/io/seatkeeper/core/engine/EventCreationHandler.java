@@ -58,7 +58,7 @@ final class EventCreationHandler {
       if (refused != null) {
         return refused;
       }
-      if (state.eventByKey(command.key()) != null) {
+      if (state.events().findByKey(command.key()) != null) {
         return new Refused(Rejection.EVENT_EXISTS, command.key());
       }
       ChartVersion chart = chart(command);
@@ -67,8 +67,8 @@ final class EventCreationHandler {
       }
       boolean full =
           !state.hasEventNumbers()
-              || state.eventCount() >= Limits.EVENTS
-              || state.eventObjectCount() + chart.venue().objectCount() > Limits.EVENT_OBJECTS;
+              || state.events().size() >= Limits.EVENTS
+              || state.events().objectCount() + chart.venue().objectCount() > Limits.EVENT_OBJECTS;
       return full ? new Refused(Rejection.TOO_MUCH_STATE, "events") : null;
     }
 
@@ -114,7 +114,7 @@ final class EventCreationHandler {
     @Override
     public Outcome carryOut(UpdateEvent command) {
       EventState event = event(command.event());
-      state.describe(event, name(command, event), settings(command, event));
+      state.events().updateDetails(event, name(command, event), settings(command, event));
       changes.event(event, EventFact.UPDATED, event.key());
       return new EventUpdated(command.event());
     }

@@ -27,6 +27,7 @@ import io.seatkeeper.core.outcome.Outcome.RefundRecorded;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -134,7 +135,7 @@ final class OrderHandler implements Handler<OrderCommand> {
         yield new OrderFailed(reference);
       }
       case CancelOrder cancel -> {
-        OrderState next = order.stateWithoutPlaces();
+        OrderState next = OrderAccounting.stateAfterRelease(order);
         yield new OrderCancelled(reference, next, transfers.free(order, next));
       }
       case VoidOrder giveUp -> new OrderVoided(reference, transfers.free(order, OrderState.VOIDED));
@@ -143,7 +144,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ProlongOrder prolong -> prolonging.carryOut(prolong, order);
       case ExtendReservation extend -> prolonging.carryOut(extend, order);
       case RecordRefundFailure failure -> {
-        OrderView due = order.refundFailed(failure.refund(), state.wallMillis());
+        OrderView due = OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
         transfers.put(due);
         yield new RefundFailureRecorded(reference, due.state());
       }
@@ -151,7 +152,7 @@ final class OrderHandler implements Handler<OrderCommand> {
         long now = state.wallMillis();
         transfers.put(
             isCounted(payment, order)
-                ? order.paidFurther(payment.payment(), payment.taken(), now)
+                ? OrderAccounting.addPayment(order, payment.payment(), payment.taken(), now)
                 : order.with(order.ledger().with(payment.payment()), now));
         yield new PaymentRecorded(reference, order.state());
       }
@@ -179,7 +180,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       transfers.turn(order, OrderState.REFUNDED, payment, command.refund());
     } else {
       Refund returned = new Refund(command.refund(), payment, amount);
-      transfers.put(order.refunded(returned, state.wallMillis()));
+      transfers.put(OrderAccounting.addRefund(order, returned, state.wallMillis()));
     }
   }
 
@@ -218,7 +219,9 @@ final class OrderHandler implements Handler<OrderCommand> {
   }
 
   private static OrderView charging(RecordPayment command, OrderView order) {
-    return order.isCorrected() && command.taken() > 0 ? order.charging(command.taken()) : order;
+    return order.isCorrected() && command.taken() > 0
+        ? OrderAccounting.withCharge(order, command.taken())
+        : order;
   }
 
   /** Whether an additional payment counts towards the total of an already captured order. */

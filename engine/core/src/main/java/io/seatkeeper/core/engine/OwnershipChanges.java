@@ -38,14 +38,14 @@ final class OwnershipChanges {
       for (int place : reach.places(event, area)) {
         int taken = Math.min(left, area.room(place));
         if (taken > 0) {
-          event.holdInArea(object, place, token, buyer, taken);
+          event.ownership().holdInArea(object, place, token, buyer, taken);
           left -= taken;
         }
       }
       mustBeNone(left);
       tokens.hold(slot, event.number(), object, quantity);
     } else {
-      event.hold(object, token, buyer);
+      event.ownership().hold(object, token, buyer);
       tokens.hold(slot, event.number(), object, event.people(object));
     }
     changes.object(event, object, Reason.HELD, EventView.FREE, quantity, token, "");
@@ -55,10 +55,10 @@ final class OwnershipChanges {
     long token = tokens.token(slot);
     String buyer = tokens.buyer(slot);
     if (event.objects().isArea(object)) {
-      event.bookHeldInArea(object, token, buyer, order, quantity);
+      event.ownership().bookHeldInArea(object, token, buyer, order, quantity);
       tokens.release(slot, event.number(), object, quantity);
     } else {
-      event.bookHeld(object, token, buyer, order);
+      event.ownership().bookHeld(object, token, buyer, order);
       tokens.release(slot, event.number(), object, event.people(object));
     }
     changes.object(event, object, Reason.BOOKED, EventView.HELD, quantity, token, order);
@@ -72,13 +72,13 @@ final class OwnershipChanges {
       for (int place : reach.places(event, area)) {
         int taken = Math.min(left, area.room(place));
         if (taken > 0) {
-          event.bookInArea(object, place, order, buyer, taken);
+          event.ownership().bookInArea(object, place, order, buyer, taken);
           left -= taken;
         }
       }
       mustBeNone(left);
     } else {
-      event.bookFree(object, order, buyer);
+      event.ownership().bookFree(object, order, buyer);
     }
     changes.object(event, object, Reason.BOOKED, EventView.FREE, quantity, 0, order);
   }
@@ -92,9 +92,9 @@ final class OwnershipChanges {
 
   void releaseBooked(EventState event, int object, int quantity, String order) {
     if (event.objects().isArea(object)) {
-      event.takeFromOrderInArea(object, order, quantity);
+      event.ownership().takeFromOrderInArea(object, order, quantity);
     } else {
-      event.takeFromOrder(object, EventView.FREE);
+      event.ownership().takeFromOrder(object, EventView.FREE);
     }
     changes.object(event, object, Reason.RELEASED, EventView.BOOKED, quantity, 0, order);
   }
@@ -109,10 +109,10 @@ final class OwnershipChanges {
         int slot = tokens.slotOf(token);
         mustBeKnown(slot);
         tokens.release(slot, event.number(), object, event.people(object));
-        event.takeFromToken(object, token, tokens.buyer(slot), status);
+        event.ownership().takeFromToken(object, token, tokens.buyer(slot), status);
       }
-      case EventView.BOOKED -> event.takeFromOrder(object, status);
-      default -> event.setStatus(object, status);
+      case EventView.BOOKED -> event.ownership().takeFromOrder(object, status);
+      default -> event.ownership().setStatus(object, status);
     }
     changes.object(event, object, reason, previous, 1, token, order);
   }
@@ -150,9 +150,9 @@ final class OwnershipChanges {
   private void freeHeld(EventState event, int object, int quantity, int slot, Reason reason) {
     long token = tokens.token(slot);
     if (event.objects().isArea(object)) {
-      event.takeFromTokenInArea(object, token, tokens.buyer(slot), quantity);
+      event.ownership().takeFromTokenInArea(object, token, tokens.buyer(slot), quantity);
     } else {
-      event.takeFromToken(object, token, tokens.buyer(slot), EventView.FREE);
+      event.ownership().takeFromToken(object, token, tokens.buyer(slot), EventView.FREE);
     }
     changes.object(event, object, reason, EventView.HELD, quantity, token, "");
   }

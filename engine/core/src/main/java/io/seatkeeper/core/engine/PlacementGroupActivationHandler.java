@@ -187,7 +187,7 @@ final class PlacementGroupActivationHandler {
 
   /** Checks that the group conflicts with nothing on this shard, and fits within its limits. */
   private @Nullable Refused fits(PlacementGroupContent read) {
-    long objects = state.eventObjectCount();
+    long objects = state.events().objectCount();
     int last = 0;
     for (EventStateSnapshot event : read.events()) {
       if (!event.origin().group().equals(read.group()) || event.number() <= last) {
@@ -199,7 +199,7 @@ final class PlacementGroupActivationHandler {
       }
       objects += event.cells().length / 2;
     }
-    if (state.eventCount() + read.events().size() > Limits.EVENTS
+    if (state.events().size() + read.events().size() > Limits.EVENTS
         || objects > Limits.EVENT_OBJECTS) {
       return new Refused(Rejection.TOO_MUCH_STATE, "events");
     }

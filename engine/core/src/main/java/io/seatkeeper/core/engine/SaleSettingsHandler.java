@@ -154,20 +154,21 @@ final class SaleSettingsHandler {
 
   /** Opens the sales whose announced time has come, and closes draws that end before. */
   void openWhatIsDue() {
-    while (state.hasOpenings() && state.nextOpeningWallMillis() <= state.wallMillis()) {
-      EventState event = state.nextToOpen();
+    while (state.events().hasOpenings()
+        && state.events().nextOpeningWallMillis() <= state.wallMillis()) {
+      EventState event = state.events().nextToOpen();
       WaitingRoomState room = event.room();
       if (room != null && event.drawClosesAtWallMillis() <= state.wallMillis()) {
         draws.close(event, room);
       } else {
-        state.setSale(event, event.sale().in(SaleState.ON_SALE));
+        state.events().setSale(event, event.sale().in(SaleState.ON_SALE));
         changes.event(event, EventFact.SALE_OPENED, event.key());
       }
     }
   }
 
   private void change(EventState event, EventSale sale) {
-    state.setSale(event, sale);
+    state.events().setSale(event, sale);
     String detail = sale.stopped() ? "STOPPED" : sale.state().name();
     changes.event(event, EventFact.SALE_CHANGED, detail);
     draws.followSale(event);

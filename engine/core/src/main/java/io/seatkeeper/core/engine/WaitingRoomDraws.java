@@ -46,7 +46,7 @@ final class WaitingRoomDraws {
       boolean isEmpty = room.draw().firstBatch() == room.batches().size();
       int number = room.draws().size() - (isEmpty ? 1 : 0);
       if (number < Limits.ROOM_DRAWS) {
-        state.setDraw(event, number, QueueDraw.openFrom(room.batches().size()));
+        state.events().setDraw(event, number, QueueDraw.openFrom(room.batches().size()));
       }
     }
   }
@@ -88,7 +88,7 @@ final class WaitingRoomDraws {
     WaitingRoomState room = Objects.requireNonNull(event.room());
     int number = numberOf(command.line(), room);
     QueueDraw draw = room.draws().get(number);
-    state.setDraw(event, number, draw.seeded(command.beaconValue(), command.milestones()));
+    state.events().setDraw(event, number, draw.seeded(command.beaconValue(), command.milestones()));
     return new SeedRecorded(event.number());
   }
 
@@ -113,10 +113,12 @@ final class WaitingRoomDraws {
     long people = first == batches ? 0 : room.people() - room.peopleBefore(first);
     long now =
         VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion()) ? state.wallMillis() : 0;
-    state.setDraw(
-        event,
-        room.draws().size() - 1,
-        room.draw().closedWith(batches, people, Bytes.copyOf(line), now, room.plan().beacon()));
+    state
+        .events()
+        .setDraw(
+            event,
+            room.draws().size() - 1,
+            room.draw().closedWith(batches, people, Bytes.copyOf(line), now, room.plan().beacon()));
     changes.event(event, EventFact.DRAW_CLOSED, event.key());
   }
 }

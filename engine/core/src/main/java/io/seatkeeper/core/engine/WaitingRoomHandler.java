@@ -165,7 +165,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
   }
 
   private Outcome carryOut(SetRoom command, EventState event) {
-    state.setRoom(event, command.plan());
+    state.events().setRoom(event, command.plan());
     changes.event(event, EventFact.ROOM_CHANGED, command.plan().on() ? "ON" : "OFF");
     draws.followSale(event);
     return new RoomSet(event.number());

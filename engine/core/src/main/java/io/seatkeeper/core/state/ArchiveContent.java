@@ -33,7 +33,7 @@ public record ArchiveContent(
     for (int at = 0; at < events.size(); at++) {
       sum += events.get(at).detached(charts.get(at)).terms();
     }
-    sum += orders.stream().mapToLong(StateHashTerms::order).sum();
+    sum += orders.stream().mapToLong(OrderHashTerms::order).sum();
     sum += documents.stream().mapToLong(StateHashTerms::paper).sum();
     return sum == archive.contentHash();
   }

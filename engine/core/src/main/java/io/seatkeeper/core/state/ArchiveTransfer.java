@@ -97,7 +97,7 @@ public final class ArchiveTransfer {
   /** Replaces content that was just copied by its archive. */
   public void archive(ArchiveContent content) {
     if (content.archive() instanceof ArchivedGroup group) {
-      state.moves().events(group.group()).forEach(state::unloadEvent);
+      state.moves().events(group.group()).forEach(state.events()::unload);
       state.orders().unloadGroup(group.group());
     }
     content.documents().forEach(each -> state.papers().remove(each.workspace(), each.name()));
@@ -107,7 +107,7 @@ public final class ArchiveTransfer {
   /** Replaces an archive by its content. */
   public void unarchive(ArchiveContent content) {
     state.archives().remove(content.archive());
-    content.events().forEach(state::loadEvent);
+    content.events().forEach(state.events()::load);
     content.orders().forEach(state.orders()::load);
     content.documents().forEach(state.papers()::put);
   }

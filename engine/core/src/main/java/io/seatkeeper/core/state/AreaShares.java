@@ -133,6 +133,6 @@ final class AreaShares {
 
   private long term(long owner, Share share) {
     long owned = ownerHash.of(owner, share.buyer);
-    return StateHashTerms.share(salt, object, share.channel, owned, share.quantity);
+    return EventHashTerms.share(salt, object, share.channel, owned, share.quantity);
   }
 }

@@ -55,14 +55,14 @@ public final class AreaState {
     this.object = object;
     this.capacities = new int[] {capacity};
     this.holds =
-        new AreaShares(hash, salt, object, (token, buyer) -> StateHashTerms.tokenOwner(token));
+        new AreaShares(hash, salt, object, (token, buyer) -> EventHashTerms.tokenOwner(token));
     this.bookings =
         new AreaShares(
             hash,
             salt,
             object,
             (order, buyer) ->
-                StateHashTerms.orderOwner(orders.nameHash((int) order), buyers.nameHash(buyer)));
+                EventHashTerms.orderOwner(orders.nameHash((int) order), buyers.nameHash(buyer)));
     hash.add(allotmentTerm(0));
   }
 
@@ -354,7 +354,7 @@ public final class AreaState {
   }
 
   private long allotmentTerm(int place) {
-    return StateHashTerms.allotment(
+    return EventHashTerms.allotment(
         salt, object, place, channels[place], capacities[place], held[place], booked[place]);
   }
 

@@ -66,7 +66,7 @@ public record DeletedEvent(
     alone.switchBehaviour(behaviourVersion);
     alone.advance(index, logMillis, wallMillis);
     alone.catalogue().addChart(chart.kept());
-    alone.restoreEvent(event);
+    alone.events().restore(event);
     int from = part * PART_ORDERS;
     for (OrderView order : orders.subList(from, Math.min(from + PART_ORDERS, orders.size()))) {
       // An event with an open order is not deleted: its time was over by then.

@@ -229,10 +229,10 @@ public final class EventInventoryTable {
     long owner = owner(object);
     long ownerHash =
         status(object) == EventView.BOOKED
-            ? StateHashTerms.orderOwner(
+            ? EventHashTerms.orderOwner(
                 orders.nameHash(orderOf(owner)), buyers.nameHash(buyerOf(owner)))
-            : StateHashTerms.tokenOwner(owner);
-    return StateHashTerms.object(salt, object, properties, ownerHash);
+            : EventHashTerms.tokenOwner(owner);
+    return EventHashTerms.object(salt, object, properties, ownerHash);
   }
 
   /** Word and owner of each object, as {@link #restore} takes them. */

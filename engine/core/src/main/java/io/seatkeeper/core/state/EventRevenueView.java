@@ -78,7 +78,20 @@ public record EventRevenueView(
 
   /** Splits a payment into its refund due and its refunded amount. */
   private static EventRevenueView due(OrderView order, int event, String payment) {
-    long returned = order.shareIn(event, order.ledger().returnedOf(payment));
+    long returned = shareIn(order, event, order.ledger().returnedOf(payment));
     return new EventRevenueView(0, 0, 0, order.amountIn(event) - returned, returned);
+  }
+
+  /** An event's share of a refunded amount; earlier events are refunded first. */
+  private static long shareIn(OrderView order, int event, long amount) {
+    long left = amount;
+    for (int each : order.events()) {
+      long share = Math.min(left, order.amountIn(each));
+      if (each == event) {
+        return share;
+      }
+      left -= share;
+    }
+    return 0;
   }
 }

@@ -39,6 +39,7 @@ public final class EventState {
   private final Int2ObjectHashMap<String> blockReasons = new Int2ObjectHashMap<>();
   private final Int2ObjectHashMap<String> extraData = new Int2ObjectHashMap<>();
   private final EventView view;
+  private final EventOwnership ownership;
   private ChartVersion chart;
   private EventInventoryTable objects;
   private AreaState[] areas;
@@ -64,7 +65,7 @@ public final class EventState {
       EventSettings settings) {
     this.hash = hash;
     this.view = new EventReader(this, allOrders);
-    this.salt = StateHashTerms.eventSalt(number);
+    this.salt = EventHashTerms.eventSalt(number);
     this.waitingList = new WaitingList(hash, salt);
     this.number = number;
     this.origin = origin;
@@ -74,15 +75,16 @@ public final class EventState {
     this.settings = settings;
     this.orders =
         new RefCountedNames(
-            hash, StateHashTerms.orders(salt), "orders count what they have booked");
+            hash, EventHashTerms.orders(salt), "orders count what they have booked");
     this.buyers =
-        new RefCountedNames(hash, StateHashTerms.buyers(salt), "buyers count what they have taken");
+        new RefCountedNames(hash, EventHashTerms.buyers(salt), "buyers count what they have taken");
+    this.ownership = new EventOwnership(this, orders, buyers);
     this.statuses =
         new InternedNames(
-            hash, (code, status) -> StateHashTerms.status(salt, code, status), GIVEN_STATUSES);
+            hash, (code, status) -> EventHashTerms.status(salt, code, status), GIVEN_STATUSES);
     this.channels =
         new InternedNames(
-            hash, (code, channel) -> StateHashTerms.channel(salt, code, channel), GIVEN_CHANNELS);
+            hash, (code, channel) -> EventHashTerms.channel(salt, code, channel), GIVEN_CHANNELS);
     Venue venue = chart.venue();
     this.objects = new EventInventoryTable(hash, salt, orders, buyers, venue);
     this.areas = new AreaState[venue.areaCount()];
@@ -158,7 +160,7 @@ public final class EventState {
   }
 
   public void setSale(EventSale newSale) {
-    hash.replace(StateHashTerms.sale(salt, sale), StateHashTerms.sale(salt, newSale));
+    hash.replace(EventHashTerms.sale(salt, sale), EventHashTerms.sale(salt, newSale));
     sale = newSale;
   }
 
@@ -167,7 +169,7 @@ public final class EventState {
   }
 
   public void setPrices(Prices newPrices) {
-    hash.replace(StateHashTerms.prices(salt, prices), StateHashTerms.prices(salt, newPrices));
+    hash.replace(EventHashTerms.prices(salt, prices), EventHashTerms.prices(salt, newPrices));
     prices = newPrices;
   }
 
@@ -222,6 +224,10 @@ public final class EventState {
 
   public EventInventoryTable objects() {
     return objects;
+  }
+
+  public EventOwnership ownership() {
+    return ownership;
   }
 
   public InternedNames statuses() {
@@ -301,77 +307,10 @@ public final class EventState {
   }
 
   public void describe(String newName, EventSettings newSettings) {
-    long before = StateHashTerms.eventFacts(salt, name, settings);
+    long before = EventHashTerms.eventFacts(salt, name, settings);
     name = newName;
     settings = newSettings;
-    hash.replace(before, StateHashTerms.eventFacts(salt, name, settings));
-  }
-
-  public void hold(int object, long token, String buyer) {
-    objects.move(object, EventView.FREE, 0, EventView.HELD, token);
-    buyers.add(buyer, people(object));
-  }
-
-  /** Books a held object, which still counts towards the token's buyer. */
-  public void bookHeld(int object, long token, String buyer, String order) {
-    int buyerNumber = buyers.numberOf(buyer);
-    if (buyerNumber < 0) {
-      throw new InvariantBrokenException("buyers count what they have taken");
-    }
-    long owner = EventInventoryTable.bookedBy(orders.add(order, people(object)), buyerNumber);
-    objects.move(object, EventView.HELD, token, EventView.BOOKED, owner);
-  }
-
-  public void bookFree(int object, String order, String buyer) {
-    int people = people(object);
-    long owner = EventInventoryTable.bookedBy(orders.add(order, people), buyers.add(buyer, people));
-    objects.move(object, EventView.FREE, 0, EventView.BOOKED, owner);
-  }
-
-  public void takeFromToken(int object, long token, String buyer, int status) {
-    objects.move(object, EventView.HELD, token, status, 0);
-    buyers.remove(buyer, people(object));
-  }
-
-  public void takeFromOrder(int object, int status) {
-    long owner = objects.owner(object);
-    objects.move(object, EventView.BOOKED, owner, status, 0);
-    orders.remove(EventInventoryTable.orderOf(owner), people(object));
-    buyers.remove(EventInventoryTable.buyerOf(owner), people(object));
-  }
-
-  /** Gives an object nobody owns another status. */
-  public void setStatus(int object, int status) {
-    objects.move(object, objects.status(object), 0, status, 0);
-  }
-
-  public void holdInArea(int object, int place, long token, String buyer, int quantity) {
-    area(object).hold(place, token, quantity);
-    buyers.add(buyer, quantity);
-  }
-
-  public void bookHeldInArea(int object, long token, String buyer, String order, int quantity) {
-    int buyerNumber = buyers.numberOf(buyer);
-    if (buyerNumber < 0) {
-      throw new InvariantBrokenException("buyers count what they have taken");
-    }
-    area(object).bookHeld(token, orders.add(order, quantity), buyerNumber, quantity);
-  }
-
-  public void bookInArea(int object, int place, String order, String buyer, int quantity) {
-    int orderNumber = orders.add(order, quantity);
-    area(object).book(place, orderNumber, buyers.add(buyer, quantity), quantity);
-  }
-
-  public void takeFromTokenInArea(int object, long token, String buyer, int quantity) {
-    area(object).releaseHeld(token, quantity);
-    buyers.remove(buyer, quantity);
-  }
-
-  public void takeFromOrderInArea(int object, String order, int quantity) {
-    int orderNumber = orders.numberOf(order);
-    area(object).releaseBooked(orderNumber, quantity);
-    orders.remove(orderNumber, quantity);
+    hash.replace(before, EventHashTerms.eventFacts(salt, name, settings));
   }
 
   public void setForSale(int object, boolean forSale) {
@@ -381,16 +320,16 @@ public final class EventState {
   /** Blocks an object for a reason, or unblocks it when the reason is empty. */
   public void setBlockReason(int object, String reason) {
     hash.replace(
-        StateHashTerms.blockReason(salt, object, blockReason(object)),
-        StateHashTerms.blockReason(salt, object, reason));
+        EventHashTerms.blockReason(salt, object, blockReason(object)),
+        EventHashTerms.blockReason(salt, object, reason));
     put(blockReasons, object, reason);
     objects.setBlocked(object, !reason.isEmpty());
   }
 
   public void setExtraData(int object, String text) {
     hash.replace(
-        StateHashTerms.extraData(salt, object, extraData(object)),
-        StateHashTerms.extraData(salt, object, text));
+        EventHashTerms.extraData(salt, object, extraData(object)),
+        EventHashTerms.extraData(salt, object, text));
     put(extraData, object, text);
   }
 
@@ -423,10 +362,10 @@ public final class EventState {
   }
 
   void setVersion(long newVersion, boolean newFenced) {
-    long before = StateHashTerms.eventVersion(salt, version, fenced);
+    long before = EventHashTerms.eventVersion(salt, version, fenced);
     version = newVersion;
     fenced = newFenced;
-    hash.replace(before, StateHashTerms.eventVersion(salt, version, fenced));
+    hash.replace(before, EventHashTerms.eventVersion(salt, version, fenced));
   }
 
   void setFrozen(boolean newFrozen) {
@@ -435,7 +374,7 @@ public final class EventState {
 
   void setDeletion(Deletion newDeletion) {
     hash.replace(
-        StateHashTerms.deletion(salt, deletion), StateHashTerms.deletion(salt, newDeletion));
+        EventHashTerms.deletion(salt, deletion), EventHashTerms.deletion(salt, newDeletion));
     deletion = newDeletion;
   }
 
@@ -450,23 +389,23 @@ public final class EventState {
     }
     long[] texts = new long[1];
     blockReasons.forEachInt(
-        (object, reason) -> texts[0] += StateHashTerms.blockReason(salt, object, reason));
+        (object, reason) -> texts[0] += EventHashTerms.blockReason(salt, object, reason));
     extraData.forEachInt(
-        (object, text) -> texts[0] += StateHashTerms.extraData(salt, object, text));
+        (object, text) -> texts[0] += EventHashTerms.extraData(salt, object, text));
     return sum + texts[0] + waitingList.terms() + (room == null ? 0 : room.terms());
   }
 
   private long ownTerms() {
     return identityTerm()
-        + StateHashTerms.eventFacts(salt, name, settings)
-        + StateHashTerms.sale(salt, sale)
-        + StateHashTerms.prices(salt, prices)
-        + StateHashTerms.deletion(salt, deletion)
-        + StateHashTerms.eventVersion(salt, version, fenced);
+        + EventHashTerms.eventFacts(salt, name, settings)
+        + EventHashTerms.sale(salt, sale)
+        + EventHashTerms.prices(salt, prices)
+        + EventHashTerms.deletion(salt, deletion)
+        + EventHashTerms.eventVersion(salt, version, fenced);
   }
 
   private long identityTerm() {
-    return StateHashTerms.eventIdentity(
+    return EventHashTerms.eventIdentity(
         salt,
         origin.key(),
         origin.workspace(),

@@ -28,7 +28,7 @@ final class FullStateHash {
             + state.requests().terms();
     sum += state.placements().terms() + state.groups().terms() + state.orders().terms();
     sum += state.archives().terms();
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       sum += event.terms();
     }
     return sum;

@@ -38,7 +38,7 @@ public final class OrderInvariants {
     }
     require(open == opened, "open orders are known to their tokens");
     checkMarks();
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       EventRevenueView counted = money.get(event.number());
       EventRevenueView known = counted == null ? EventRevenueView.NONE : counted;
       require(known.equals(state.orders().money(event.number())), "money is counted");
@@ -59,7 +59,7 @@ public final class OrderInvariants {
         require(counted, "receipts are counted");
       }
     }
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       require(
           codes.of(event.number()).equals(state.orders().codesUsed(event.number())),
           "uses of codes are counted");

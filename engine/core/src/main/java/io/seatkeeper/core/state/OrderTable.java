@@ -279,7 +279,7 @@ public final class OrderTable {
   }
 
   long terms() {
-    return all().stream().mapToLong(StateHashTerms::order).sum();
+    return all().stream().mapToLong(OrderHashTerms::order).sum();
   }
 
   List<OrderView> ofGroup(String group) {
@@ -304,7 +304,7 @@ public final class OrderTable {
   }
 
   private void enter(OrderView order) {
-    long term = StateHashTerms.order(order);
+    long term = OrderHashTerms.order(order);
     hash.add(term);
     addToGroupHash(order, term);
     String basket = order.marks().note().basket();
@@ -332,7 +332,7 @@ public final class OrderTable {
   }
 
   private void leave(OrderView order) {
-    long term = StateHashTerms.order(order);
+    long term = OrderHashTerms.order(order);
     hash.remove(term);
     addToGroupHash(order, -term);
     String basket = order.marks().note().basket();

@@ -267,19 +267,6 @@ public record OrderView(
     return refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
   }
 
-  /** An event's share of a refunded amount; earlier events are refunded first. */
-  long shareIn(int event, long amount) {
-    long left = amount;
-    for (int each : events()) {
-      long share = Math.min(left, amountIn(each));
-      if (each == event) {
-        return share;
-      }
-      left -= share;
-    }
-    return 0;
-  }
-
   /** Whether it is booked and captured. */
   public boolean isPaid() {
     return state == OrderState.CAPTURED;
@@ -319,101 +306,9 @@ public record OrderView(
     return with(marks.withSaved(saved));
   }
 
-  /** The order after a correction that leaves it some places. */
-  public OrderView corrected(
-      List<OrderLine> newLines, OrderCorrectionHistory corrections, long wallMillis) {
-    long newTotal = orderFee + corrections.adjusted();
-    for (OrderLine line : newLines) {
-      newTotal += line.amount();
-    }
-    return with(
-        state,
-        newLines,
-        newTotal,
-        payByLogMillis,
-        wallMillis,
-        payment,
-        refund,
-        ledgerWith(corrections));
-  }
-
-  /** Sets the amount of a corrected order's own payment; at 0 it needs none. */
-  public OrderView charging(long amount) {
-    OrderLedger charged = ledger.with(corrections().charging(amount));
-    return with(
-        state, payByLogMillis, changedWallMillis, amount == 0 ? "" : payment, refund, charged);
-  }
-
   /** The order after a correction that returned all its places. */
   public OrderView givenBack(long kept, long wallMillis) {
-    OrderView ended = with(ledgerWith(correctionsSoFar().atEnd(kept)), wallMillis);
-    return ended.in(ended.stateWithoutPlaces(), wallMillis);
-  }
-
-  /** The order's state once its places are released. */
-  public OrderState stateWithoutPlaces() {
-    if (state != OrderState.CAPTURED) {
-      return OrderState.CANCELLED;
-    }
-    boolean due =
-        !isCorrected()
-            || new CorrectedOrderBalance(in(OrderState.REFUND_DUE, changedWallMillis)).due() > 0;
-    return due ? OrderState.REFUND_DUE : OrderState.REFUNDED;
-  }
-
-  /** The order's ledger with other corrections, listing all refunds explicitly. */
-  private OrderLedger ledgerWith(OrderCorrectionHistory corrections) {
-    return new OrderLedger(ledger.secondPayments(), refunds(), corrections);
-  }
-
-  /** Adds a payment that counts towards the total. */
-  public OrderView paidFurther(String further, long amount, long wallMillis) {
-    OrderCorrectionHistory.FurtherPayment taken =
-        new OrderCorrectionHistory.FurtherPayment(further, amount);
-    return with(ledgerWith(correctionsSoFar().with(taken)), wallMillis);
-  }
-
-  /** Adds a partial refund, or a refund of a payment other than the order's own. */
-  public OrderView refunded(OrderLedger.Refund returned, long wallMillis) {
-    OrderView noted = with(ledger.with(returned), wallMillis);
-    boolean settled =
-        isCorrected()
-            && state == OrderState.REFUND_DUE
-            && new CorrectedOrderBalance(noted).due() == 0;
-    return settled
-        ? noted.paid(OrderState.REFUNDED, wallMillis, payment, returned.refund())
-        : noted;
-  }
-
-  /** Records a failed refund, whose amount is due again. */
-  public OrderView refundFailed(String failed, long wallMillis) {
-    List<OrderLedger.Refund> left =
-        refunds().stream().filter(each -> !each.refund().equals(failed)).toList();
-    OrderView marked = with(marks.withFailedRefund(failed));
-    if (state == OrderState.REFUNDED) {
-      OrderView due =
-          marked
-              .with(new OrderLedger(ledger.secondPayments(), left, corrections()), wallMillis)
-              .paid(OrderState.REFUND_DUE, wallMillis, payment, "");
-      if (due.dueOfOwn() > 0) {
-        return due;
-      }
-    }
-    return marked
-        .with(ledger.without(failed), wallMillis)
-        .paid(state, wallMillis, payment, refund.equals(failed) ? "" : refund);
-  }
-
-  /** The refund due, excluding duplicate payments. */
-  private long dueOfOwn() {
-    return isCorrected() ? new CorrectedOrderBalance(this).due() : dueOf(payment);
-  }
-
-  /** The history to which the next correction is added. */
-  public OrderCorrectionHistory correctionsSoFar() {
-    return isCorrected()
-        ? corrections()
-        : new OrderCorrectionHistory(0, event(), total, List.of(), List.of(), 0, List.of());
+    return OrderAccounting.returnAll(this, kept, wallMillis);
   }
 
   private OrderView with(
@@ -434,7 +329,7 @@ public record OrderView(
         newLedger);
   }
 
-  private OrderView with(
+  OrderView with(
       OrderState newState,
       List<OrderLine> newLines,
       long newTotal,

@@ -21,7 +21,7 @@ public final class PlacementGroupStateTransfer {
 
   /** The events of a group, by number. */
   public List<EventState> events(String group) {
-    return state.events().stream().filter(event -> event.group().equals(group)).toList();
+    return state.events().all().stream().filter(event -> event.group().equals(group)).toList();
   }
 
   /** Freezes a group and parks its holds. An already frozen group gets the later epoch. */
@@ -34,7 +34,7 @@ public final class PlacementGroupStateTransfer {
           .put(PlacementGroupMoveRecord.frozen(before, epoch, toShard, since, before.parked()));
       return;
     }
-    events(group).forEach(event -> state.setFrozen(event, true));
+    events(group).forEach(event -> state.events().setFrozen(event, true));
     List<ParkedToken> parked = park();
     state
         .groups()
@@ -52,8 +52,8 @@ public final class PlacementGroupStateTransfer {
     PlacementGroupMoveRecord frozen = state.groups().group(group);
     long frozenMillis = state.logMillis() - frozen.frozenLogMillis();
     for (EventState event : events(group)) {
-      state.setDeletion(event, event.deletion().delayed(frozenMillis));
-      state.setFrozen(event, false);
+      state.events().setDeletion(event, event.deletion().delayed(frozenMillis));
+      state.events().setFrozen(event, false);
       WaitingRoomState room = event.room();
       if (room != null) {
         room.delay(frozenMillis);
@@ -100,7 +100,7 @@ public final class PlacementGroupStateTransfer {
    */
   public long[] activate(PlacementGroupContent content) {
     for (EventStateSnapshot event : content.events()) {
-      state.restoreEvent(event.delayed(state.logMillis()));
+      state.events().restore(event.delayed(state.logMillis()));
     }
     state
         .groups()
@@ -126,7 +126,7 @@ public final class PlacementGroupStateTransfer {
   public void forget(String group) {
     List<EventState> events = events(group);
     int[] numbers = events.stream().mapToInt(EventState::number).toArray();
-    events.forEach(state::removeEvent);
+    events.forEach(state.events()::remove);
     state.requests().forgetGroup(group);
     state.orders().forgetGroup(group);
     state.groups().put(state.groups().group(group).moved(numbers));
@@ -140,7 +140,7 @@ public final class PlacementGroupStateTransfer {
   public static void verify(PlacementGroupContent content, List<ChartVersion> charts) {
     ShardState alone = new ShardState();
     charts.forEach(chart -> alone.catalogue().addChart(chart.kept()));
-    content.events().forEach(alone::restoreEvent);
+    content.events().forEach(alone.events()::restore);
     content.orders().forEach(alone.orders()::put);
     alone
         .moves()
@@ -157,7 +157,7 @@ public final class PlacementGroupStateTransfer {
   void restore(PlacementGroupMoveRecord group) {
     state.groups().put(group);
     if (group.state() == GroupState.FROZEN) {
-      events(group.group()).forEach(event -> state.setFrozen(event, true));
+      events(group.group()).forEach(event -> state.events().setFrozen(event, true));
       state.orders().freeze(group.group());
     }
   }

@@ -149,7 +149,7 @@ final class RefCountedNames {
   long terms() {
     long sum = 0;
     for (int number = 1; number < end; number++) {
-      sum += StateHashTerms.name(salt, StateHash.of(names[number]), counts[number]);
+      sum += EventHashTerms.name(salt, StateHash.of(names[number]), counts[number]);
     }
     return sum;
   }
@@ -157,8 +157,8 @@ final class RefCountedNames {
   private void set(int number, int count) {
     long nameHash = nameHashes[number];
     hash.replace(
-        StateHashTerms.name(salt, nameHash, counts[number]),
-        StateHashTerms.name(salt, nameHash, count));
+        EventHashTerms.name(salt, nameHash, counts[number]),
+        EventHashTerms.name(salt, nameHash, count));
     counts[number] = count;
   }
 

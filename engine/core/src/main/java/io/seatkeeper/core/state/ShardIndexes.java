@@ -20,7 +20,7 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
 
   @Override
   public Changes<Integer> changedEvents(@Nullable Cursor after) {
-    return state.eventJournal().after(after);
+    return state.events().journal().after(after);
   }
 
   @Override
@@ -109,7 +109,7 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
   @Override
   public Usage usage() {
     return new Usage(
-        state.eventObjectCount(),
+        state.events().objectCount(),
         state.papers().size(),
         state.papers().bytes(),
         state.catalogue().chartVersionCount(),

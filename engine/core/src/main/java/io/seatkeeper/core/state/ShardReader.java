@@ -65,7 +65,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public long nextOpeningWallMillis() {
-    return state.nextOpeningWallMillis();
+    return state.events().nextOpeningWallMillis();
   }
 
   @Override
@@ -122,7 +122,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable EventView eventByKey(String key) {
-    EventState found = state.eventByKey(key);
+    EventState found = state.events().findByKey(key);
     return found == null ? archive.eventByKey(key) : found.view();
   }
 
@@ -134,7 +134,7 @@ final class ShardReader implements ShardView {
   @Override
   public List<EventView> eventsWithRooms() {
     List<EventView> views = new ArrayList<>();
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       WaitingRoomState room = event.room();
       if (room != null && room.plan().on() && !event.isDeleted()) {
         views.add(event.view());
@@ -179,8 +179,8 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<EventView> residentEvents() {
-    List<EventView> views = new ArrayList<>(state.eventCount());
-    for (EventState event : state.events()) {
+    List<EventView> views = new ArrayList<>(state.events().size());
+    for (EventState event : state.events().all()) {
       if (!event.isDeleted()) {
         views.add(event.view());
       }
@@ -190,12 +190,15 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<EventView> deletedEvents() {
-    return state.events().stream().filter(EventState::isDeleted).map(EventState::view).toList();
+    return state.events().all().stream()
+        .filter(EventState::isDeleted)
+        .map(EventState::view)
+        .toList();
   }
 
   @Override
   public int eventCount() {
-    return state.eventCount();
+    return state.events().size();
   }
 
   @Override

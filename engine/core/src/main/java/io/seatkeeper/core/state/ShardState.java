@@ -1,16 +1,8 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.EventSettings;
-import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.hash.StateHash;
-import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.core.waitingroom.QueueDraw;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The whole state of one shard. Only the engine may change it. */
@@ -29,14 +21,9 @@ public final class ShardState {
   private final ShardPlacementTable placements = new ShardPlacementTable(hash);
   private final PlacementGroupMoveTable groups = new PlacementGroupMoveTable(hash);
   private final OrderTable orders = new OrderTable(hash, groups);
+  private final EventTable events = new EventTable(hash, catalogue, orders);
   private final ArchiveTable archives = new ArchiveTable(hash);
   private final PlacementGroupStateTransfer moves = new PlacementGroupStateTransfer(this);
-  private final SaleAndDrawTimers saleTimes = new SaleAndDrawTimers();
-  private final PurgeSchedule deletionTimes = new PurgeSchedule();
-  private final Int2ObjectHashMap<EventState> eventByNumber = new Int2ObjectHashMap<>();
-  private final Object2ObjectHashMap<String, EventState> eventByKey = new Object2ObjectHashMap<>();
-  private final List<EventState> events = new ArrayList<>();
-  private final ChangeJournal<Integer> eventJournal = new ChangeJournal<>();
   private final ShardView view = new ShardReader(this, null);
   private long index;
   private long position;
@@ -50,7 +37,6 @@ public final class ShardState {
   private int nextEvent = FIRST_EVENT;
   private int receiptSeries;
   private long clockTermNow;
-  private long eventObjects;
 
   public ShardState() {
     clockTermNow = clockTerm();
@@ -85,6 +71,10 @@ public final class ShardState {
     return orders;
   }
 
+  public EventTable events() {
+    return events;
+  }
+
   public ArchiveTable archives() {
     return archives;
   }
@@ -95,17 +85,12 @@ public final class ShardState {
 
   /** The event with a number, deleted or not, or null. */
   public @Nullable EventState event(int number) {
-    return eventByNumber.get(number);
+    return events.find(number);
   }
 
   /** Whether the shard has an event, in memory or archived. */
   public boolean hasEvent(int number) {
-    return eventByNumber.containsKey(number) || archives.withEvent(number) != null;
-  }
-
-  /** The event with a key that is not deleted, or null. */
-  public @Nullable EventState eventByKey(String key) {
-    return eventByKey.get(key);
+    return events.contains(number) || archives.withEvent(number) != null;
   }
 
   /** Whether an unused event number is left. */
@@ -123,15 +108,6 @@ public final class ShardState {
 
   public int lastEvent() {
     return lastEvent;
-  }
-
-  /** The number of events, including deleted ones. */
-  public int eventCount() {
-    return events.size();
-  }
-
-  public long eventObjectCount() {
-    return eventObjects;
   }
 
   public long index() {
@@ -215,67 +191,6 @@ public final class ShardState {
     return isWallSteady() ? wallMillis : 0;
   }
 
-  /** The time at which the next sale opens or draw closes; {@link Long#MAX_VALUE} for none. */
-  public long nextOpeningWallMillis() {
-    return saleTimes.nextWallMillis();
-  }
-
-  public boolean hasOpenings() {
-    return !saleTimes.isEmpty();
-  }
-
-  /** The event whose sale opens or draw closes next; there must be one. */
-  public EventState nextToOpen() {
-    return Objects.requireNonNull(eventByNumber.get(saleTimes.nextEvent()));
-  }
-
-  public void describe(EventState event, String name, EventSettings settings) {
-    event.describe(name, settings);
-    eventJournal.add(event.number());
-  }
-
-  ChangeJournal<Integer> eventJournal() {
-    return eventJournal;
-  }
-
-  public void setSale(EventState event, EventSale sale) {
-    saleTimes.change(event, () -> event.setSale(sale));
-  }
-
-  public void setRoom(EventState event, WaitingRoomSettings plan) {
-    saleTimes.change(event, () -> event.openRoom().setPlan(plan));
-  }
-
-  /** Replaces a draw of an event's waiting room, or adds one after the last. */
-  public void setDraw(EventState event, int number, QueueDraw draw) {
-    saleTimes.change(event, () -> event.openRoom().setDraw(number, draw));
-  }
-
-  /** A frozen event's timers are suspended. */
-  void setFrozen(EventState event, boolean frozen) {
-    deletionTimes.remove(event);
-    saleTimes.change(event, () -> event.setFrozen(frozen));
-    deletionTimes.add(event);
-  }
-
-  /** The time of the next purge; {@link Long#MAX_VALUE} for none. */
-  public long nextForgettingLogMillis() {
-    return deletionTimes.nextLogMillis();
-  }
-
-  /** The event to purge next; there must be one. */
-  public EventState nextToForget() {
-    return Objects.requireNonNull(eventByNumber.get(deletionTimes.nextEvent()));
-  }
-
-  /** Deletes an event, which loses only its key, or restores it, for which the key must be free. */
-  public void setDeletion(EventState event, Deletion deletion) {
-    leaveLists(event);
-    event.setDeletion(deletion);
-    enterLists(event);
-    eventJournal.add(event.number());
-  }
-
   /** Wall time must not fall once sales are scheduled, or an open sale could close again. */
   private boolean isWallSteady() {
     return VersionedFeature.SELLING.isIn(behaviourVersion);
@@ -310,39 +225,14 @@ public final class ShardState {
     int number = nextFreeEvent();
     nextEvent = number + 1;
     hash.replace(before, boundsTerm());
-    EventState event = new EventState(hash, orders, number, origin, chart, name, settings);
-    enter(event);
-    eventJournal.add(number);
-    return event;
-  }
-
-  /** Switches an event to a chart version that preserves its indexes. */
-  public void setChart(EventState event, ChartVersion next) {
-    eventObjects -= event.objects().size();
-    event.setChart(next);
-    eventObjects += event.objects().size();
+    return events.create(number, origin, chart, name, settings);
   }
 
   /** Purges an event, including its holds and orders. */
   public void forgetEvent(EventState event) {
-    removeEvent(event);
-    tokens.forgetEvent(event.number());
-    orders.forgetEvent(event.number(), event.group(), eventByNumber::containsKey);
-  }
-
-  /** Removes an event of which no token holds anything. */
-  void removeEvent(EventState event) {
-    unloadEvent(event);
-    eventJournal.add(event.number());
-  }
-
-  /** Removes an event without a journal entry: readers will find it in its archive. */
-  void unloadEvent(EventState event) {
-    eventByNumber.remove(event.number());
-    leaveLists(event);
     events.remove(event);
-    eventObjects -= event.objects().size();
-    hash.remove(event.terms());
+    tokens.forgetEvent(event.number());
+    orders.forgetEvent(event.number(), event.group(), events::contains);
   }
 
   /** The state hash from scratch, for checks; equal to {@link #stateHash()}. */
@@ -387,11 +277,6 @@ public final class ShardState {
     hash.add(clockTermNow + boundsTerm());
   }
 
-  /** All events by number, deleted ones included. */
-  public List<EventState> events() {
-    return events;
-  }
-
   long clockTerm() {
     return StateHashTerms.clocks(index, position, logMillis, wallMillis);
   }
@@ -409,50 +294,5 @@ public final class ShardState {
       number++;
     }
     return number;
-  }
-
-  /** Restores an event from its snapshot; its chart must exist. */
-  void restoreEvent(EventStateSnapshot image) {
-    loadEvent(image);
-    eventJournal.add(image.number());
-  }
-
-  /** Restores an event without a journal entry: readers already see it. */
-  void loadEvent(EventStateSnapshot image) {
-    ChartVersion chart =
-        catalogue.chart(image.origin().workspace(), image.chart(), image.chartVersion());
-    if (chart == null) {
-      throw new InvariantBrokenException("events have their chart");
-    }
-    EventState event =
-        new EventState(
-            hash, orders, image.number(), image.origin(), chart, image.name(), image.settings());
-    image.restoreInto(event);
-    enter(event);
-  }
-
-  private void enter(EventState event) {
-    eventByNumber.put(event.number(), event);
-    int at = events.size();
-    while (at > 0 && events.get(at - 1).number() > event.number()) {
-      at--;
-    }
-    events.add(at, event);
-    eventObjects += event.objects().size();
-    enterLists(event);
-  }
-
-  private void enterLists(EventState event) {
-    if (!event.isDeleted()) {
-      eventByKey.put(event.key(), event);
-    }
-    saleTimes.add(event);
-    deletionTimes.add(event);
-  }
-
-  private void leaveLists(EventState event) {
-    eventByKey.remove(event.key(), event);
-    saleTimes.remove(event);
-    deletionTimes.remove(event);
   }
 }

@@ -71,7 +71,7 @@ public record ShardStateSnapshot(
         state.catalogue().charts(),
         state.catalogue().uploadImages(),
         state.placements().image(),
-        state.events().stream().map(EventStateSnapshot::of).toList(),
+        state.events().all().stream().map(EventStateSnapshot::of).toList(),
         state.orders().all(),
         state.groups().images(),
         state.groups().uploadImages(),
@@ -93,7 +93,7 @@ public record ShardStateSnapshot(
     charts.forEach(state.catalogue()::addChart);
     uploads.forEach(state.catalogue()::restoreUpload);
     state.placements().restore(placements);
-    events.forEach(state::loadEvent);
+    events.forEach(state.events()::load);
     orders.forEach(state.orders()::load);
     groups.forEach(state.moves()::restore);
     groupUploads.forEach(state.groups()::restoreUpload);

@@ -24,7 +24,7 @@ final class StateInvariants {
     checkGroups();
     checkArchives();
     new OrderInvariants(state).run();
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       if (!event.isFenced()) {
         check(event);
       }
@@ -64,7 +64,7 @@ final class StateInvariants {
       }
     }
     require(parked == state.groups().parkedTokens(), "parked tokens are counted");
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       boolean stopped = state.groups().group(event.group()).state() == GroupState.FROZEN;
       require(event.isFrozen() == stopped, "events are frozen with their group");
       frozen -= event.isFrozen() ? 1 : 0;
@@ -73,7 +73,7 @@ final class StateInvariants {
   }
 
   private void checkArchives() {
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       require(state.archives().group(event.group()) == null, "groups are archived as a whole");
       require(state.archives().withEvent(event.number()) == null, "archived events are not here");
     }

@@ -1,0 +1,117 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.order.OrderCorrectionHistory;
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.OrderState;
+import java.util.List;
+
+/**
+ * Applies corrections, additional payments and refunds to an immutable order, and derives its new
+ * total and state. Callers must validate first.
+ */
+public final class OrderAccounting {
+  private OrderAccounting() {}
+
+  /** Applies a correction that leaves the order some places. */
+  public static OrderView applyCorrection(
+      OrderView order, List<OrderLine> lines, OrderCorrectionHistory corrections, long wallMillis) {
+    long total = order.orderFee() + corrections.adjusted();
+    for (OrderLine line : lines) {
+      total += line.amount();
+    }
+    return order.with(
+        order.state(),
+        lines,
+        total,
+        order.payByLogMillis(),
+        wallMillis,
+        order.payment(),
+        order.refund(),
+        ledgerWith(order, corrections));
+  }
+
+  /** Sets the amount of a corrected order's own payment; at 0 it needs none. */
+  public static OrderView withCharge(OrderView order, long amount) {
+    return order.with(
+        order.state(),
+        order.lines(),
+        order.total(),
+        order.payByLogMillis(),
+        order.changedWallMillis(),
+        amount == 0 ? "" : order.payment(),
+        order.refund(),
+        order.ledger().with(order.corrections().charging(amount)));
+  }
+
+  static OrderView returnAll(OrderView order, long retained, long wallMillis) {
+    OrderView ended =
+        order.with(ledgerWith(order, correctionsSoFar(order).atEnd(retained)), wallMillis);
+    return ended.in(stateAfterRelease(ended), wallMillis);
+  }
+
+  public static OrderState stateAfterRelease(OrderView order) {
+    if (order.state() != OrderState.CAPTURED) {
+      return OrderState.CANCELLED;
+    }
+    boolean due =
+        !order.isCorrected()
+            || ownRefundDue(order.in(OrderState.REFUND_DUE, order.changedWallMillis())) > 0;
+    return due ? OrderState.REFUND_DUE : OrderState.REFUNDED;
+  }
+
+  /** Adds a payment that counts towards the total. */
+  public static OrderView addPayment(
+      OrderView order, String payment, long amount, long wallMillis) {
+    var added = new OrderCorrectionHistory.FurtherPayment(payment, amount);
+    return order.with(ledgerWith(order, correctionsSoFar(order).with(added)), wallMillis);
+  }
+
+  /** Adds a partial refund, or a refund of a payment other than the order's own. */
+  public static OrderView addRefund(OrderView order, OrderLedger.Refund refund, long wallMillis) {
+    OrderView noted = order.with(order.ledger().with(refund), wallMillis);
+    boolean settled =
+        order.isCorrected() && order.state() == OrderState.REFUND_DUE && ownRefundDue(noted) == 0;
+    return settled
+        ? noted.paid(OrderState.REFUNDED, wallMillis, order.payment(), refund.refund())
+        : noted;
+  }
+
+  /** Records a failed refund, whose amount is due again. */
+  public static OrderView failRefund(OrderView order, String failed, long wallMillis) {
+    OrderView marked = order.with(order.marks().withFailedRefund(failed));
+    if (order.state() == OrderState.REFUNDED) {
+      OrderView due =
+          marked
+              .with(ledgerWith(order, order.corrections()).without(failed), wallMillis)
+              .paid(OrderState.REFUND_DUE, wallMillis, order.payment(), "");
+      if (ownRefundDue(due) > 0) {
+        return due;
+      }
+    }
+    String settledBy = order.refund().equals(failed) ? "" : order.refund();
+    return marked
+        .with(order.ledger().without(failed), wallMillis)
+        .paid(order.state(), wallMillis, order.payment(), settledBy);
+  }
+
+  /** The history to which the next correction is added. */
+  public static OrderCorrectionHistory correctionsSoFar(OrderView order) {
+    return order.isCorrected()
+        ? order.corrections()
+        : new OrderCorrectionHistory(
+            0, order.event(), order.total(), List.of(), List.of(), 0, List.of());
+  }
+
+  /** The order's ledger with other corrections, listing all refunds explicitly. */
+  private static OrderLedger ledgerWith(OrderView order, OrderCorrectionHistory corrections) {
+    return new OrderLedger(order.ledger().secondPayments(), order.refunds(), corrections);
+  }
+
+  /** The refund due, excluding duplicate payments. */
+  private static long ownRefundDue(OrderView order) {
+    return order.isCorrected()
+        ? new CorrectedOrderBalance(order).due()
+        : order.dueOf(order.payment());
+  }
+}

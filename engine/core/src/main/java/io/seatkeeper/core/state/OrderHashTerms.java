@@ -1,0 +1,100 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.hash.OutcomeHash;
+import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.core.order.OrderAnnotations;
+import io.seatkeeper.core.order.OrderCorrectionHistory;
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.OrderLine;
+import java.util.List;
+
+/** The term that an order adds to the {@link StateHash}. */
+final class OrderHashTerms {
+  private static final long ORDER = 0x6A;
+  private static final long ORDER_MARKS = 0x71;
+  private static final long SHOP_NOTE = 0x73;
+
+  private OrderHashTerms() {}
+
+  static long order(OrderView order) {
+    long term = StateHash.fold(ORDER, StateHash.of(order.workspace()));
+    term = StateHash.fold(term, StateHash.of(order.group()));
+    term = StateHash.fold(term, StateHash.of(order.reference()));
+    term = StateHash.fold(term, order.token());
+    term = StateHash.fold(term, StateHash.of(order.buyer()));
+    term = StateHash.fold(term, OutcomeHash.number(order.state()));
+    term = StateHash.fold(term, StateHash.of(order.currency()));
+    term = lines(term, order.lines());
+    term = StateHash.fold(StateHash.fold(term, order.orderFee()), order.total());
+    term = StateHash.fold(term, order.payByLogMillis());
+    term = StateHash.fold(term, order.openedWallMillis());
+    term = StateHash.fold(term, order.changedWallMillis());
+    term = StateHash.fold(term, StateHash.of(order.idempotencyId()));
+    term = StateHash.fold(term, StateHash.of(order.payment()));
+    term = StateHash.fold(term, StateHash.of(order.refund()));
+    term = order.ledger().isEmpty() ? term : ledger(term, order.ledger());
+    return StateHash.mix(order.marks().isNone() ? term : marks(term, order.marks()));
+  }
+
+  private static long marks(long before, OrderAnnotations marks) {
+    long term = StateHash.fold(before ^ ORDER_MARKS, StateHash.of(marks.code()));
+    term = StateHash.fold(StateHash.fold(term, marks.codeEvent()), marks.saved());
+    term = StateHash.fold(term, 2L * marks.receipt() + (marks.prolonged() ? 1 : 0));
+    if (marks.receiptSeries() != 0) {
+      term = StateHash.fold(term, StateHashTerms.receiptSeries(marks.receiptSeries()));
+    }
+    if (marks.extendedUntilWallMillis() != 0) {
+      term = StateHash.fold(~term, marks.extendedUntilWallMillis());
+    }
+    for (String refund : marks.failedRefunds()) {
+      term = StateHash.fold(term, StateHash.of(refund));
+    }
+    ShopNote note = marks.note();
+    if (!note.isNone()) {
+      term = StateHash.fold(term ^ SHOP_NOTE, StateHash.of(note.reference()));
+      term = StateHash.fold(term, StateHash.of(note.metadata()));
+      term = StateHash.fold(term, StateHash.of(note.basket()));
+    }
+    return marks.tickets().fold(term);
+  }
+
+  private static long ledger(long before, OrderLedger ledger) {
+    long term = StateHash.fold(before, ledger.secondPayments().size());
+    for (String payment : ledger.secondPayments()) {
+      term = StateHash.fold(term, StateHash.of(payment));
+    }
+    for (OrderLedger.Refund refund : ledger.refunds()) {
+      term = StateHash.fold(term, StateHash.of(refund.refund()));
+      term = StateHash.fold(term, StateHash.of(refund.payment()));
+      term = StateHash.fold(term, refund.amount());
+    }
+    return ledger.corrections().isNone() ? term : corrections(term, ledger.corrections());
+  }
+
+  private static long corrections(long before, OrderCorrectionHistory corrections) {
+    long term = StateHash.fold(before, corrections.count());
+    term = StateHash.fold(StateHash.fold(term, corrections.firstEvent()), corrections.charged());
+    term = StateHash.fold(lines(term, corrections.returned()), corrections.keptAtEnd());
+    for (OrderCorrectionHistory.Adjustment adjustment : corrections.adjustments()) {
+      term = StateHash.fold(StateHash.fold(term, adjustment.event()), adjustment.amount());
+    }
+    for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
+      term =
+          StateHash.fold(StateHash.fold(term, StateHash.of(payment.payment())), payment.amount());
+    }
+    return term;
+  }
+
+  private static long lines(long before, List<OrderLine> lines) {
+    long term = before;
+    for (OrderLine line : lines) {
+      term = StateHash.fold(term, ((long) line.event() << 32) | line.object());
+      term = StateHash.fold(term, line.quantity());
+      term = StateHash.fold(term, StateHash.of(line.ticketType()));
+      term = StateHash.fold(StateHash.fold(term, line.price()), line.fee());
+      term = line.typeName().isEmpty() ? term : StateHash.fold(term, StateHash.of(line.typeName()));
+    }
+    return term;
+  }
+}
