@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An event's image in canonical order. The internal numbers of orders and buyers, and the order of
+ * An event snapshot in canonical order. The internal numbers of orders and buyers, and the order of
  * an area's shares, may differ between replicas and after a restore; here they do not.
  */
 final class CanonicalEvent {

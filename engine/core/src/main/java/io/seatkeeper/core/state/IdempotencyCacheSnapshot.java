@@ -5,7 +5,7 @@ import java.util.NoSuchElementException;
 
 /**
  * A copy of the idempotency cache, for snapshots and exports: first the entries that are never
- * evicted early, then the light ones, each oldest first.
+ * evicted early, then the evictable ones, each oldest first.
  */
 public record IdempotencyCacheSnapshot(IdempotencyEntryStore rows)
     implements Iterable<CachedOutcome> {

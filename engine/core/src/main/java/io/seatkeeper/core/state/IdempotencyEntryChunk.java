@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A compact chunk of idempotency cache entries. Append-only, and immutable once full, so that
- * images can share it.
+ * snapshots can share it.
  */
 final class IdempotencyEntryChunk {
   /** Small enough that none of a chunk's arrays is a large object for the garbage collector. */

@@ -3,7 +3,7 @@ package io.seatkeeper.core.state;
 import java.util.function.IntConsumer;
 
 /**
- * Idempotency cache entries by number: firm and light ones, each split into local entries and those
+ * Idempotency cache entries by number: pinned and evictable ones, each split into local entries and those
  * that arrived with a placement group. An arriving group therefore does not move the many existing
  * entries.
  */
