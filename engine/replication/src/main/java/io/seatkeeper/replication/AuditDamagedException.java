@@ -4,7 +4,6 @@ package io.seatkeeper.replication;
 public final class AuditDamagedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** One line: which file, where, what to do. */
   public AuditDamagedException(String message) {
     super(message);
   }

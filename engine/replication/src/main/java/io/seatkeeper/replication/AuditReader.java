@@ -14,9 +14,9 @@ import java.util.List;
  */
 public interface AuditReader {
   /**
-   * One page of a trail.
+   * Reads one page of an audit log.
    *
-   * @throws AuditDamagedException when a file is not what was written
+   * @throws AuditDamagedException when a file is corrupt
    */
   AuditPage read(AuditQuery query);
 
@@ -26,15 +26,13 @@ public interface AuditReader {
   /** The index of the last log entry that changed an event. */
   record LastChange(int event, long index) {}
 
-  /** The direction of a page. */
   enum Direction {
     OLDEST_FIRST,
     NEWEST_FIRST
   }
 
-  /** Which changes of a trail are wanted. */
+  /** A filter on the changes of an audit log. */
   sealed interface About {
-    /** Whether a change is among them. */
     default boolean matches(Change change) {
       return switch (this) {
         case Everything() -> true;
@@ -49,18 +47,17 @@ public interface AuditReader {
       };
     }
 
-    /** All changes. */
     record Everything() implements About {}
 
     /**
-     * Those of one object.
+     * The changes of one object.
      *
      * @param object its venue index
      */
     record OneObject(int object) implements About {}
 
     /**
-     * Those of one order: its states, and what its objects went through under its reference.
+     * The state changes of one order, and the changes of objects under its reference.
      *
      * @param order the reference
      */
@@ -68,19 +65,15 @@ public interface AuditReader {
   }
 
   /**
-   * Which page of a trail.
+   * A request for one page of an audit log.
    *
    * @param event the event's number
-   * @param direction which way to go from {@code from}
-   * @param from the event version to go on from, itself excluded; 0 to begin at the direction's
-   *     start
+   * @param from the event version to continue from, exclusive; 0 for the first page
    * @param afterIndex only changes of log entries after this index; 0 for all
-   * @param about which changes
    * @param limit records at most, 1 to 10,000
    */
   record AuditQuery(
       int event, Direction direction, long from, long afterIndex, About about, int limit) {
-    /** The largest page. */
     public static final int LARGEST_LIMIT = 10_000;
 
     public AuditQuery {
@@ -90,23 +83,22 @@ public interface AuditReader {
       }
     }
 
-    /** Everything an event went through after a log index, oldest first. */
+    /** Queries all of an event's changes after a log index, oldest first. */
     public static AuditQuery afterIndex(int event, long afterIndex, int limit) {
       return new AuditQuery(
           event, Direction.OLDEST_FIRST, 0, afterIndex, new About.Everything(), limit);
     }
 
-    /** The query for the page after {@code page}. */
     public AuditQuery next(AuditPage page) {
       return new AuditQuery(event, direction, page.next(), afterIndex, about, limit);
     }
   }
 
   /**
-   * A page of a trail.
+   * A page of an audit log.
    *
    * @param records may be fewer than the limit, or none, while more follow
-   * @param next the event version to go on from; 0 when the trail ends here for now
+   * @param next the event version to continue from; 0 at the current end of the log
    */
   record AuditPage(List<AuditRecord> records, long next) {}
 

@@ -6,9 +6,9 @@ package io.seatkeeper.replication;
  */
 @FunctionalInterface
 public interface CancellationCheck {
-  /** It is carried out, however long it had to wait. */
+  /** Never cancels, however long the request has been queued. */
   CancellationCheck ALWAYS = () -> true;
 
-  /** Whether it is to be carried out; otherwise its caller hears {@link LapsedException}. */
+  /** Whether to execute the request; if not, it fails with {@link LapsedException}. */
   boolean isWanted();
 }

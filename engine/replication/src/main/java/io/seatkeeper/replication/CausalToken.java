@@ -19,9 +19,9 @@ public record CausalToken(long incarnation, String group, long epoch, long index
           "([0-9a-z]{1,13})\\.([a-z0-9][a-z0-9_-]{0,63})\\.([0-9a-z]{1,13})\\.([0-9a-z]{1,13})");
 
   /**
-   * Reads what {@link #toString} wrote.
+   * Parses the result of {@link #toString}.
    *
-   * @throws CausalTokenException when it is nothing of that kind
+   * @throws CausalTokenException when the text is malformed
    */
   public static CausalToken parse(String text) {
     Matcher matcher = TEXT.matcher(text);
@@ -40,7 +40,7 @@ public record CausalToken(long incarnation, String group, long epoch, long index
   }
 
   /**
-   * Whether a shard in that state shows everything this token stands for.
+   * Whether a shard with this status has reached the token.
    *
    * @throws CausalTokenException when the token belongs to another history or another shard
    */

@@ -4,7 +4,6 @@ package io.seatkeeper.replication;
 public final class CausalTokenException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what happened and what to do. */
   public CausalTokenException(String message) {
     super(message);
   }

@@ -15,8 +15,8 @@ public interface ChangeListener {
   void onEntry(long index, long logMillis, long wallMillis, List<Change> changes);
 
   /**
-   * The whole state was replaced by another node's snapshot, as it was at a log index: what lies
-   * between was not heard.
+   * Called when another node's snapshot has replaced the state as of an index. The entries in
+   * between are not reported.
    */
   default void onReplaced(long index) {}
 }

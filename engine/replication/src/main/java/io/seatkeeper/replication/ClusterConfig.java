@@ -32,13 +32,13 @@ public record ClusterConfig(
     long electionTimeoutMillis,
     long firstElectionMillis,
     @Nullable TlsFiles tls) {
-  /** How many voters there are where nothing else is said. */
+  /** The default number of voters. */
   public static final int VOTERS = 3;
 
-  /** When a lost voter is replaced where nothing else is said. */
+  /** The default delay before a lost voter is replaced. */
   public static final long REPAIR_AFTER_MILLIS = 300_000;
 
-  /** When a silent leader is replaced where nothing else is said. */
+  /** The default election timeout. */
   public static final long ELECTION_TIMEOUT_MILLIS = 700;
 
   public ClusterConfig {
@@ -46,7 +46,6 @@ public record ClusterConfig(
     port(address);
   }
 
-  /** A node without a zone. */
   public ClusterConfig(
       String name,
       String region,
@@ -73,7 +72,7 @@ public record ClusterConfig(
         tls);
   }
 
-  /** A node with one election timeout, from its start on. */
+  /** Uses the same timeout for the first election as for later ones. */
   public ClusterConfig(
       String name,
       String region,
@@ -115,7 +114,6 @@ public record ClusterConfig(
         null);
   }
 
-  /** The same over TLS. */
   public ClusterConfig withTls(@Nullable TlsFiles files) {
     return new ClusterConfig(
         name,
@@ -131,12 +129,10 @@ public record ClusterConfig(
         files);
   }
 
-  /** The same in a region, with or without a vote. */
   public ClusterConfig standing(String itsRegion, boolean mayVote) {
     return standing(new Locality(itsRegion, ""), mayVote);
   }
 
-  /** The same in a region and zone, with or without a vote. */
   public ClusterConfig standing(Locality itsLocality, boolean mayVote) {
     return new ClusterConfig(
         name,
@@ -152,7 +148,6 @@ public record ClusterConfig(
         tls);
   }
 
-  /** The same with another patience before repairs. */
   public ClusterConfig repairingAfter(long millis) {
     return new ClusterConfig(
         name,
@@ -168,7 +163,9 @@ public record ClusterConfig(
         tls);
   }
 
-  /** The same with other election timeouts: until it knows a first leader, and from then on. */
+  /**
+   * Returns a copy with other election timeouts: until the first leader is known, and afterwards.
+   */
   public ClusterConfig withElectionTimeouts(long firstMillis, long laterMillis) {
     return new ClusterConfig(
         name,
@@ -184,23 +181,22 @@ public record ClusterConfig(
         tls);
   }
 
-  /** The host of {@link #address}, of IPv6 without brackets. */
+  /** The host of {@link #address}; IPv6 addresses without brackets. */
   public String host() {
     return host(address);
   }
 
-  /** The host of an address, of IPv6 without brackets. */
+  /** The host of an address; IPv6 addresses without brackets. */
   public static String host(String address) {
     String host = address.substring(0, address.lastIndexOf(':'));
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }
 
-  /** The port of {@link #address}. */
   public int port() {
     return port(address);
   }
 
-  /** The port of an address; refuses what is none. */
+  /** The port of an address; throws if the address is invalid. */
   public static int port(String address) {
     try {
       int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));

@@ -4,7 +4,6 @@ package io.seatkeeper.replication;
 public final class CommandTooLargeException extends ShardException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what happened and what to do. */
   public CommandTooLargeException(String message) {
     super(message);
   }

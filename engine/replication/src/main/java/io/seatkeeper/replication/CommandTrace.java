@@ -10,7 +10,7 @@ import io.seatkeeper.replication.time.TimeSource;
  * TimeSource#nanos}. The shard's own threads call it, so it must be fast and must not throw.
  */
 public interface CommandTrace {
-  /** Nobody wants to know. */
+  /** Disables tracing. */
   CommandTrace NONE =
       new CommandTrace() {
         @Override
@@ -36,25 +36,19 @@ public interface CommandTrace {
         }
       };
 
-  /** From when to when. */
   record Interval(long fromNanos, long toNanos) {}
 
-  /** Goes on, on the node that leads, with what another node began to tell. */
+  /** Continues, on the leader, a trace that another node began. */
   @FunctionalInterface
   interface Source {
-    /** Nobody wants to know. */
     Source NONE = _ -> CommandTrace.NONE;
 
-    /**
-     * Who is told of a command that came with such a text. The text may be anything: one that
-     * cannot be read is nobody's.
-     */
+    /** Returns the trace for a forwarded context. An unreadable context gives a disabled trace. */
     CommandTrace continued(String context);
   }
 
-  /** A command's stay with the node that leads. */
+  /** The span in which a command is forwarded to the leader. */
   interface Hop {
-    /** Nobody wants to know. */
     Hop NONE =
         new Hop() {
           @Override
@@ -69,33 +63,32 @@ public interface CommandTrace {
           public void ended(boolean replied) {}
         };
 
-    /** What the leader's {@link Source} goes on with; empty for nothing. */
+    /** The context for the leader's {@link Source}; empty for none. */
     String context();
 
-    /** It was sent, perhaps once more, to a node by its id. */
+    /** Called with the leader's id each time the command is sent. */
     void left(String leader);
 
-    /** It came back, with a reply or without. */
     void ended(boolean replied);
   }
 
-  /** Whether anybody wants to know: where nobody does no time is measured. */
+  /** If false, no times are measured. */
   default boolean isHeard() {
     return true;
   }
 
-  /** The command stood in this node's queue. */
+  /** Records the time in this node's queue. */
   void queued(String shard, Interval waited);
 
-  /** The entry with the command was made durable by a majority. */
+  /** Records the time until a majority had the entry on disk. */
   void committed(String shard, Interval took, long index, int commands);
 
-  /** The entry was applied here, and all who follow the log have seen it. */
+  /** Records the time to apply the entry here and notify all listeners. */
   void applied(String shard, Interval took, long index, int commands);
 
-  /** The log was given the entry and did not say in time that it is committed. */
+  /** Records that the entry was submitted, but its commit was not confirmed in time. */
   void lost(String shard, Interval took, ShardException why);
 
-  /** The command goes to the node that leads. */
+  /** Starts the span for forwarding the command to the leader. */
   Hop forwarded(String shard);
 }

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface DeletedEvents {
   /**
-   * An event that is gone.
+   * Identifies a deleted event.
    *
-   * @param number the event's, of which there is never another
+   * @param number never reused
    */
   record Name(String workspace, String key, int number) {}
 
@@ -25,12 +25,12 @@ public interface DeletedEvents {
   /** The events of a workspace, the latest first. */
   List<Name> of(String workspace);
 
-  /** The event that had a number; null when nothing was kept of it. */
+  /** Null if nothing is stored for the event. */
   @Nullable Name numbered(int number);
 
-  /** In how many parts an event was kept, each with some of its orders, by reference. */
+  /** The number of parts across which the event's orders are stored, by reference. */
   int parts(Name event);
 
-  /** A part, as a shard that has nothing else; nobody changes it any more. */
+  /** Reads one part, as an immutable shard that contains nothing else. */
   ShardView read(Name event, int part);
 }

@@ -13,6 +13,5 @@ import org.jspecify.annotations.Nullable;
  */
 @FunctionalInterface
 public interface FatalHandler {
-  /** The node is broken. */
   void broken(Stop stop, @Nullable Throwable cause);
 }

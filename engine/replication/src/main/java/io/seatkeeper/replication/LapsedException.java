@@ -4,7 +4,6 @@ package io.seatkeeper.replication;
 public final class LapsedException extends ShardException {
   private static final long serialVersionUID = 1L;
 
-  /** An answer that most callers do not wait for any more. */
   public LapsedException() {
     super("The request timed out in the queue. Nothing was executed.");
   }

@@ -13,7 +13,7 @@ import java.util.Properties;
  * @param behaviour the newest behaviour version that it knows; 0 for a build that does not say
  */
 public record NodeBuildInfo(String version, int behaviour) {
-  /** A node whose build is older than such questions. */
+  /** Stands for builds that are too old to report this. */
   public static final NodeBuildInfo UNSAID = new NodeBuildInfo("", 0);
 
   private static final NodeBuildInfo OWN = read("build.properties");
@@ -26,7 +26,7 @@ public record NodeBuildInfo(String version, int behaviour) {
     return OWN;
   }
 
-  /** Whether its nodes can be in a shard of a behaviour version, as far as they say. */
+  /** Whether the build reports support for a feature version. */
   public boolean knows(int behaviourVersion) {
     return behaviour >= behaviourVersion;
   }

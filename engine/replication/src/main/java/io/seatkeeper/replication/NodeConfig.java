@@ -26,7 +26,7 @@ public record NodeConfig(
     @Nullable ClusterConfig cluster,
     long forgetMillis,
     Scheduler scheduler) {
-  /** How long it may take until what is to be forgotten has left the disks. */
+  /** The default limit on the time until erased personal data is gone from the disks. */
   public static final long FORGET_MILLIS = Duration.ofHours(4).toMillis();
 
   public NodeConfig {
@@ -35,7 +35,6 @@ public record NodeConfig(
     }
   }
 
-  /** A node with the usual patience. */
   public NodeConfig(
       Path dataDirectory, Batching batching, Upkeep upkeep, @Nullable ClusterConfig cluster) {
     this(dataDirectory, batching, upkeep, Patience.DEFAULT, cluster, FORGET_MILLIS);
@@ -59,7 +58,7 @@ public record NodeConfig(
         new Scheduler(TimeSource.SYSTEM));
   }
 
-  /** A node that is alone for good. */
+  /** A standalone node. */
   public NodeConfig(Path dataDirectory, Batching batching, Upkeep upkeep) {
     this(dataDirectory, batching, upkeep, null);
   }
@@ -69,64 +68,56 @@ public record NodeConfig(
     return new NodeConfig(dataDirectory, Batching.DEFAULT, Upkeep.DEFAULT);
   }
 
-  /** The same with other batching. */
   public NodeConfig withBatching(Batching other) {
     return new NodeConfig(dataDirectory, other, upkeep, patience, cluster, forgetMillis, scheduler);
   }
 
-  /** The same with other upkeep. */
   public NodeConfig withUpkeep(Upkeep other) {
     return new NodeConfig(
         dataDirectory, batching, other, patience, cluster, forgetMillis, scheduler);
   }
 
-  /** The same with other patience. */
   public NodeConfig withPatience(Patience other) {
     return new NodeConfig(dataDirectory, batching, upkeep, other, cluster, forgetMillis, scheduler);
   }
 
-  /** The same with another time until what is to be forgotten has left the disks. */
   public NodeConfig withForgetMillis(long other) {
     return new NodeConfig(dataDirectory, batching, upkeep, patience, cluster, other, scheduler);
   }
 
-  /** The same with another time source, and a scheduler that runs by it. */
+  /** Returns a copy with a new scheduler that uses this time source. */
   public NodeConfig withTime(TimeSource other) {
     return new NodeConfig(
         dataDirectory, batching, upkeep, patience, cluster, forgetMillis, new Scheduler(other));
   }
 
-  /** The node's time source. */
   public TimeSource time() {
     return scheduler.time();
   }
 
-  /** The same in another directory. */
   public NodeConfig at(Path other) {
     return new NodeConfig(other, batching, upkeep, patience, cluster, forgetMillis, scheduler);
   }
 
-  /** The same in a cluster. */
   public NodeConfig inCluster(@Nullable ClusterConfig other) {
     return new NodeConfig(
         dataDirectory, batching, upkeep, patience, other, forgetMillis, scheduler);
   }
 
   /**
-   * How requests become log entries.
+   * The limits for batching requests into log entries.
    *
-   * @param queueCommands requests waiting at most; more are refused
+   * @param queueCommands requests waiting at most; more are rejected
    * @param queueBytes their encoded bytes at most
-   * @param batchBytes an entry's size at most; a command larger than that is refused; up to 3 MiB
+   * @param batchBytes an entry's size at most; a command larger than that is rejected; up to 3 MiB
    * @param entriesInFlight entries handed to the log and not applied yet, at most
-   * @param answerMillis how long a caller waits at most before the outcome counts as unknown
+   * @param answerMillis the timeout after which a request's outcome counts as unknown
    */
   public record Batching(
       int queueCommands, long queueBytes, int batchBytes, int entriesInFlight, long answerMillis) {
     /** The largest {@code batchBytes}: the log takes entries up to 4 MB. */
     public static final int LARGEST_BATCH_BYTES = 3 * 1024 * 1024;
 
-    /** The defaults. */
     public static final Batching DEFAULT =
         new Batching(16_384, 64L * 1024 * 1024, 1024 * 1024, 1, 10_000);
 
@@ -143,7 +134,7 @@ public record NodeConfig(
   }
 
   /**
-   * How often the node takes stock.
+   * The intervals of periodic maintenance.
    *
    * @param snapshotEntries log entries between two snapshots, at most
    * @param snapshotBytes log bytes between two snapshots; as many as the last snapshot has, if
@@ -160,7 +151,6 @@ public record NodeConfig(
       long checkpointMillis,
       long tickMillis,
       long markerMillis) {
-    /** The defaults. */
     public static final Upkeep DEFAULT =
         new Upkeep(100_000, 64L * 1024 * 1024, 20_000, 60_000, 1000, 1000);
 
@@ -176,8 +166,8 @@ public record NodeConfig(
     }
 
     /**
-     * Whether the log has grown enough since the last snapshot. However large the state is, a busy
-     * log is not outdone by the snapshots of it.
+     * Whether the log has grown enough since the last snapshot. The byte threshold grows with the
+     * state, so that a busy log's snapshots do not write more than the log itself.
      */
     public boolean isSnapshotDue(long entries, long bytes, long lastSnapshotBytes) {
       return entries >= snapshotEntries || bytes >= Math.max(snapshotBytes, lastSnapshotBytes);
@@ -185,16 +175,15 @@ public record NodeConfig(
   }
 
   /**
-   * How long a node stands still before it ends itself.
+   * The stall timeouts after which a node stops itself.
    *
    * @param stuckMillis while entries wait to be applied, or to be written to its disk
-   * @param standstillMillis while it follows, and hears that its leader is ahead
+   * @param standstillMillis while it is a follower and its leader reports being ahead
    * @param hungDiskMillis how long a leader's disk may hang before it hands its leadership over
    */
   public record Patience(long stuckMillis, long standstillMillis, long hungDiskMillis) {
     private static final long HUNG_DISK_MILLIS = 1_000;
 
-    /** The defaults. */
     public static final Patience DEFAULT = new Patience(30_000, 300_000);
 
     public Patience {
@@ -203,7 +192,6 @@ public record NodeConfig(
       }
     }
 
-    /** With the default for a hung disk. */
     public Patience(long stuckMillis, long standstillMillis) {
       this(stuckMillis, standstillMillis, HUNG_DISK_MILLIS);
     }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeHealth {
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeHealth.class);
 
-  /** A disk that does not answer must not keep a node from ending. */
+  /** A hung disk must not keep a node from stopping. */
   private static final long RECORD_MILLIS = 1_000;
 
   private final FatalHandler fatalHandler;
@@ -27,7 +27,7 @@ public final class NodeHealth {
   private volatile Recorder recorder = _ -> {};
   private boolean open;
 
-  /** Keeps why the node ends for its next start. */
+  /** Saves the stop reason for the next start. */
   @FunctionalInterface
   public interface Recorder {
     void record(Stop stop) throws IOException;
@@ -37,27 +37,27 @@ public final class NodeHealth {
     this.fatalHandler = fatalHandler;
   }
 
-  /** What must happen at once when the node breaks; must not wait for anything. */
+  /** Sets the action that runs immediately on a fatal failure. It must not block. */
   public void onBreak(Runnable action) {
     onBreak = action;
   }
 
-  /** Who keeps the reason of a break, before the fatal handler hears of it. */
+  /** The recorder runs before the fatal handler. */
   public void recordsWith(Recorder itsRecorder) {
     recorder = itsRecorder;
   }
 
   /**
-   * From now on the fatal handler hears of a break.
+   * Ends startup: later failures go to the fatal handler.
    *
-   * @throws NodeStartException when there was one already
+   * @throws NodeStartException when the node has already failed
    */
   public synchronized void opened() {
     throwIfBroken();
     open = true;
   }
 
-  /** Ends the opening of a node that broke meanwhile. */
+  /** Aborts the startup of a node that has failed. */
   public void throwIfBroken() {
     Stop broken = stop;
     if (broken != null) {
@@ -69,12 +69,12 @@ public final class NodeHealth {
     return stop != null;
   }
 
-  /** Why the node ends; empty while it vouches for itself. */
+  /** The fatal failure; empty while the node is healthy. */
   public Optional<Stop> stop() {
     return Optional.ofNullable(stop);
   }
 
-  /** From now on the log's end is what was asked for. */
+  /** From now on, a log that closes is no failure. */
   public void closing() {
     closing = true;
   }
@@ -83,7 +83,7 @@ public final class NodeHealth {
     return closing;
   }
 
-  /** Breaks the node; only the first report counts. */
+  /** Reports a fatal failure; only the first one counts. */
   public void breaks(StopReason reason, String line, @Nullable Throwable cause) {
     Stop broken = new Stop(reason, line.replace('\n', ' '));
     synchronized (this) {
@@ -101,7 +101,7 @@ public final class NodeHealth {
     fatalHandler.broken(broken, cause);
   }
 
-  /** Says why and keeps it, both aside: the log may be on the disk that does not answer. */
+  /** Logs and saves the reason on another thread, because either may block on a hung disk. */
   private void record(Stop broken, @Nullable Throwable cause) {
     Thread writer =
         Thread.ofPlatform()
@@ -130,14 +130,13 @@ public final class NodeHealth {
     }
   }
 
-  /** The deepest message of a failure, which has the disk's own words. */
+  /** The root cause's message, which has the operating system's error. */
   public static String rootMessage(Throwable failure) {
     Throwable root = root(failure);
     String message = root.getMessage();
     return message == null ? root.getClass().getSimpleName() : message;
   }
 
-  /** What a failure goes back to. */
   public static Throwable root(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null) {

@@ -13,12 +13,10 @@ public final class NodeStartException extends RuntimeException {
   private final StopReason reason;
   private final boolean hopeless;
 
-  /** One line. */
   public NodeStartException(String message) {
     this(message, null, StopReason.DISK, false);
   }
 
-  /** One line, with what led to it. */
   public NodeStartException(String message, Throwable cause) {
     this(message, cause, StopReason.DISK, false);
   }
@@ -30,22 +28,21 @@ public final class NodeStartException extends RuntimeException {
     this.hopeless = hopeless;
   }
 
-  /** The node broke while it was opened. */
+  /** A fatal failure during startup. */
   static NodeStartException broken(StopReason reason, String message, @Nullable Throwable cause) {
     return new NodeStartException(message, cause, reason, false);
   }
 
-  /** Another start finds the same: a person must decide. */
+  /** A failure that recurs at every start until an operator intervenes. */
   public static NodeStartException hopeless(StopReason reason, String message) {
     return new NodeStartException(message, null, reason, true);
   }
 
-  /** What kept the node from starting. */
   public StopReason reason() {
     return reason;
   }
 
-  /** Whether starting again is of no use until a person has done something. */
+  /** Whether a restart is pointless until an operator intervenes. */
   public boolean isHopeless() {
     return hopeless;
   }

@@ -33,26 +33,25 @@ public record QuorumStatus(
   /**
    * A member of a log.
    *
-   * @param name its name; empty while nobody here has heard it
+   * @param name empty if not known yet
    * @param id its id: a node that lost its data directory comes back with another one
    * @param address where its peers reach it, or reached it last
-   * @param heard whether it is this node, or has answered within the last seconds
+   * @param heard whether it is this node, or has responded within the last few seconds
    */
   public record Member(String name, String id, String address, boolean heard) {
-    /** What to call it in a sentence. */
     public String called() {
       return name.isEmpty() ? id + " at " + address : name;
     }
   }
 
-  /** The voters that nothing is heard of. */
+  /** The unreachable voters. */
   public List<Member> missing() {
     return voters.stream().filter(voter -> !voter.heard()).toList();
   }
 
   /**
-   * How many more voters can be lost before nobody can sell: 0 when the next loss stops the sale,
-   * or when it stands still already.
+   * The number of further voter failures that the log survives; 0 if the next one stops sales, or
+   * they have stopped already.
    */
   public int lossesLeft() {
     int majority = voters.size() / 2 + 1;

@@ -18,22 +18,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for concurrent use.
  */
 public interface Shard {
-  /** The shard's name. */
   String name();
 
-  /**
-   * The shard's elapsed time now, milliseconds; estimated where this node does not lead, and rather
-   * too much than too little.
-   */
+  /** The shard's elapsed time. On a follower it is an estimate that errs high. */
   long logMillis();
 
-  /** The same, estimated rather too little than too much where this node does not lead. */
+  /** Like {@link #logMillis}, but errs low on a follower. */
   default long leastLogMillis() {
     return logMillis();
   }
 
   /**
-   * Has a request made durable and applied, in the log's order.
+   * Commits and applies a request, in log order.
    *
    * <p>Returns without waiting for the disk. The future is completed by a thread of the shard,
    * after every {@link ChangeListener} has seen the entry: what follows on it must be short.
@@ -43,7 +39,7 @@ public interface Shard {
    *       <li>{@link ShardOverloadedException}: too much is waiting; not executed
    *       <li>{@link ShardUnavailableException}: the shard cannot take it now; not executed
    *       <li>{@link CommandTooLargeException}: it does not fit into a log entry; not executed
-   *       <li>{@link OutcomeUnknownException}: nobody can tell; ask again with the same key
+   *       <li>{@link OutcomeUnknownException}: outcome unknown; retry with the same key
    *       <li>{@link LapsedException}: it was no longer wanted; not executed
    *     </ul>
    */
@@ -51,22 +47,22 @@ public interface Shard {
     return submit(request, CommandTrace.NONE);
   }
 
-  /** The same, and somebody is told of the request's way. */
+  /** Submits a request with tracing. */
   default CompletableFuture<Reply> submit(Request request, CommandTrace trace) {
     return submit(request, trace, CancellationCheck.ALWAYS);
   }
 
-  /** The same of a request that need not be carried out when it had to wait for too long. */
+  /** Submits a request that may be cancelled while it is queued. */
   default CompletableFuture<Reply> submit(
       Request request, CommandTrace trace, CancellationCheck cancellationCheck) {
     return submit(request, trace, cancellationCheck, null);
   }
 
   /**
-   * The same, completed where the caller wants to go on.
+   * Submits a request, and completes the future on an executor.
    *
-   * @param home takes what it is given at once, and runs it soon; null for a thread of the shard.
-   *     An answer that comes from another node may be given to another thread all the same
+   * @param home must accept tasks without blocking and run them soon; null for a thread of the
+   *     shard. A reply from another node may still complete on another thread
    */
   CompletableFuture<Reply> submit(
       Request request,
@@ -119,21 +115,18 @@ public interface Shard {
    */
   Subscription subscribe(ChangeListener listener);
 
-  /** Has an observer hear how long things take from now on, in place of the one before. */
+  /** Replaces the observer of timings. */
   void observe(ShardObserver observer);
 
-  /** Whether this node leads the shard at the moment. */
   default boolean isLedHere() {
     return status().leader();
   }
 
-  /** How the shard is; cheap. */
+  /** Cheap to call. */
   ShardStatus status();
 
-  /** The audit trails of the shard's events. */
   AuditReader audit();
 
-  /** What the shard's deleted events have left behind. */
   DeletedEvents deletedEvents();
 
   /**
@@ -147,12 +140,11 @@ public interface Shard {
     return false;
   }
 
-  /** How many archive files this node knows to be damaged, and could not repair. */
+  /** The number of archive files that this node knows to be damaged and could not repair. */
   default int damagedArchives() {
     return 0;
   }
 
-  /** The end of a listener's calls. */
   @FunctionalInterface
   interface Subscription extends AutoCloseable {
     @Override
@@ -160,8 +152,8 @@ public interface Shard {
   }
 
   /**
-   * Why a change of an event's description would be refused by this node's state; null when it
-   * would not. May block.
+   * Checks a change of an event's description against this node's state. Returns the rejection, or
+   * null. May block.
    */
   default @Nullable Refused whyRefused(Command command) {
     return null;

@@ -5,10 +5,9 @@ package io.seatkeeper.replication;
  * throw, and should not allocate.
  */
 public interface ShardObserver {
-  /** Nobody. */
   ShardObserver NONE = new ShardObserver() {};
 
-  /** This node leads and has handed an entry with so many commands to the log. */
+  /** This node leads and has handed an entry with this many commands to the log. */
   default void entrySubmitted(int commands) {}
 
   /**

@@ -6,13 +6,11 @@ public final class ShardOverloadedException extends ShardException {
 
   private final long retryAfterMillis;
 
-  /** Says what to do, and when. */
   public ShardOverloadedException(String message, long retryAfterMillis) {
     super(message);
     this.retryAfterMillis = retryAfterMillis;
   }
 
-  /** When asking again makes sense. */
   public long retryAfterMillis() {
     return retryAfterMillis;
   }

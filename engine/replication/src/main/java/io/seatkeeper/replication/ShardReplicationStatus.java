@@ -20,11 +20,11 @@ public record ShardReplicationStatus(
     OptionalLong snapshotWallMillis,
     @Nullable Leadership leadership) {
   /**
-   * What a leader sees.
+   * The leader's view of replication.
    *
-   * @param voters how many have a vote, itself counted
-   * @param votersReachable how many of them have answered just now, itself counted
-   * @param lags how far each other replica is behind
+   * @param voters including the leader
+   * @param votersReachable those that have responded recently, including the leader
+   * @param lags one for each other replica
    */
   public record Leadership(int voters, int votersReachable, List<Lag> lags) {
     public Leadership {
@@ -33,11 +33,11 @@ public record ShardReplicationStatus(
   }
 
   /**
-   * How far a replica is behind.
+   * The lag of one replica.
    *
-   * @param node its name, or its id while the name was not heard or a newer node has it; another
-   *     one for each replica of a shard
-   * @param entries that the leader has committed and the replica does not know to be
+   * @param node its name, or its id if the name is unknown or a newer node has it; unique within
+   *     the shard
+   * @param entries committed on the leader, but not known to be committed on the replica
    */
   public record Lag(String node, long entries) {}
 }

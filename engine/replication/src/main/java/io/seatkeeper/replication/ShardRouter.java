@@ -98,8 +98,8 @@ public final class ShardRouter {
   }
 
   /**
-   * The shard that has an event, as far as this node has heard; the active one where a move has
-   * left it on two. Null when none has it.
+   * The shard that has an event, as far as this node knows; the active one where a move has left it
+   * on two. Null when none has it.
    */
   public @Nullable Shard having(String event) {
     return having(view -> view.eventByKey(event));
@@ -122,7 +122,7 @@ public final class ShardRouter {
     return having;
   }
 
-  /** The shards that have an event, as far as this node has heard: two during a move. */
+  /** The shards that have an event, as far as this node knows: two during a move. */
   public List<Shard> allHaving(String event) {
     return ofEvents().stream()
         .filter(shard -> shard.read(view -> stateOf(view, view.eventByKey(event)) != null))

@@ -43,7 +43,7 @@ public record ShardStatus(
     double retryMemoryUse,
     long wallClockJumps) {
 
-  /** What a reader of the state as of now has seen. */
+  /** The causal token for the state at this index. */
   public CausalToken token() {
     return new CausalToken(incarnation, group, epoch, index);
   }

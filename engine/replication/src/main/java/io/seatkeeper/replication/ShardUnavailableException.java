@@ -5,7 +5,6 @@ public sealed class ShardUnavailableException extends ShardException
     permits ArchiveDamagedException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what happened and what to do. */
   public ShardUnavailableException(String message) {
     super(message);
   }

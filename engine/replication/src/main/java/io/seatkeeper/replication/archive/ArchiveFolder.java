@@ -30,7 +30,7 @@ public final class ArchiveFolder {
 
   private final Path root;
 
-  /** Outside of what is copied. */
+  /** Outside the folder that is copied. */
   private final Path unfinished;
 
   public ArchiveFolder(Path auditRoot) {
@@ -44,7 +44,6 @@ public final class ArchiveFolder {
         + HexFormat.of().toHexDigits(archive.contentHash());
   }
 
-  /** The name of the archive that a file belongs to. */
   static String archiveOf(String fileName) {
     return fileName.substring(0, fileName.lastIndexOf(BETWEEN)).replace(BETWEEN, "/");
   }
@@ -58,12 +57,10 @@ public final class ArchiveFolder {
     return root.resolve(fileName(archive));
   }
 
-  /** Whether a path lies in this folder. */
   public boolean contains(Path file) {
     return file.startsWith(root);
   }
 
-  /** The names of all files. */
   Set<String> list() throws IOException {
     if (!Files.isDirectory(root)) {
       return new HashSet<>();

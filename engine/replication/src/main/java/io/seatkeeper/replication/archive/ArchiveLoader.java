@@ -56,14 +56,14 @@ public final class ArchiveLoader {
     this.windowNanos = time.nanos();
   }
 
-  /** The name of the archive that a command was refused for; null for any other outcome. */
+  /** The name of the archive that a command was rejected for; null for any other outcome. */
   public static @Nullable String neededBy(@Nullable Outcome outcome) {
     return outcome instanceof Refused refused && refused.rejection() == Rejection.ARCHIVED
         ? refused.subject()
         : null;
   }
 
-  /** Submits a request, and again after loading each archive that it is refused for. */
+  /** Submits a request, and again after loading each archive that it is rejected for. */
   public CompletableFuture<Reply> submit(Request request, Supplier<CompletableFuture<Reply>> send) {
     return request.command() instanceof ArchiveCommand ? send.get() : submit(request, send, 1);
   }
@@ -113,7 +113,7 @@ public final class ArchiveLoader {
     return own;
   }
 
-  /** Whatever became of a chunk, the command that waits for it was not executed. */
+  /** Whatever happened to a chunk, the waiting command was not executed. */
   private static ShardException failure(String archive, Exception cause) {
     return cause instanceof ShardException known
         ? known

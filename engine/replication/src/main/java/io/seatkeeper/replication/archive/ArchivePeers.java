@@ -32,7 +32,7 @@ public final class ArchivePeers implements ArchiveStore.Copies {
   public record Member(String address, boolean voter, boolean self) {}
 
   /**
-   * @param channels null for a node that is alone for good
+   * @param channels null for a standalone node
    */
   public ArchivePeers(String log, @Nullable PeerChannels channels, Supplier<List<Member>> members) {
     this.log = log;

@@ -29,7 +29,7 @@ final class ArchiveScrubber {
   private static final Duration PASS = Duration.ofDays(1);
   private static final int MIN_FILES_PER_RUN = 20;
 
-  /** A copy of the folder that has been silent for so long has ended. */
+  /** A copy of the folder that has been silent for this long has ended. */
   private static final long COPY_NANOS = Duration.ofMinutes(30).toNanos();
 
   private final Shard shard;
@@ -61,7 +61,6 @@ final class ArchiveScrubber {
     copiedNanos = time.nanos();
   }
 
-  /** Does a minute's work. */
   void run() {
     try {
       if (shard.status().ready()) {

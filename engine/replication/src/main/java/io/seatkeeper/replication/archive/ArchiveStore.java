@@ -41,7 +41,7 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
 
   private final Map<String, Archive> damaged = new ConcurrentHashMap<>();
 
-  /** Where a damaged file can be had from. */
+  /** A source of intact copies of damaged files. */
   @FunctionalInterface
   public interface Copies {
     Copies NONE = _ -> null;
@@ -70,7 +70,7 @@ public final class ArchiveStore implements ArchiveDecoder.Storage {
     return folder;
   }
 
-  /** Takes what the engine has dropped. Does not block. */
+  /** Queues content that the engine has dropped for writing. Does not block. */
   public void keep(ArchiveContent content) {
     unwritten.put(ArchiveFolder.fileName(content.archive()), content);
   }

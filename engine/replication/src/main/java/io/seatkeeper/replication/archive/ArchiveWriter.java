@@ -79,7 +79,7 @@ public final class ArchiveWriter {
     return command;
   }
 
-  /** Answers {@link PeerMethod#STORE_ARCHIVE}. Each node writes the file from its own state. */
+  /** Handles {@link PeerMethod#STORE_ARCHIVE}. Each node writes the file from its own state. */
   public void storeForPeer(PeerReader request) throws InterruptedException, ExecutionException {
     long index = request.number();
     byte[] bytes = request.bytes();

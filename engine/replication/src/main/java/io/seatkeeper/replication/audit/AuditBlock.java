@@ -51,7 +51,6 @@ record AuditBlock(
     return changes.isEmpty() ? versionBefore : changes.getLast().eventVersion();
   }
 
-  /** A block ready to be written. */
   record Sealed(ByteBuffer bytes, HashChainLink link, long lastVersion) {}
 
   /** Whether all changes of the blocks before this one are at or before a version or log index. */

@@ -32,7 +32,7 @@ public record AuditHead(
     return frames;
   }
 
-  /** How many frames follow the first one. */
+  /** The number of frames that follow the first one. */
   public static int framesAfter(byte[] first) {
     int heads = ByteBuffer.wrap(first).getInt();
     return (heads + HEADS_PER_FRAME - 1) / HEADS_PER_FRAME;

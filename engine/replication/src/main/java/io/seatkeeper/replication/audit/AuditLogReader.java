@@ -143,7 +143,7 @@ final class AuditLogReader implements AuditReader {
     }
   }
 
-  /** Opens a segment, which must go on where the one before it ended. */
+  /** Opens a segment, which must continue where the one before it ended. */
   private AuditSegment.Walk walk(AuditHead head, int segment, @Nullable HashChainLink previous)
       throws IOException {
     long length = segment == head.segment() ? head.length() : AuditSegment.WHOLE;
@@ -193,7 +193,7 @@ final class AuditLogReader implements AuditReader {
     return low;
   }
 
-  /** 1, unless an operator put the older part of the trail aside. */
+  /** Returns 1, unless an operator has set the older segments aside. */
   private int oldestSegment(AuditHead head) {
     if (!AuditLogRecovery.wasGivenUp(root, head.event())) {
       return 1;

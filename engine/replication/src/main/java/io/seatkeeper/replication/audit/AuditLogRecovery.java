@@ -27,10 +27,9 @@ final class AuditLogRecovery {
   private long lastIndex;
 
   /**
-   * What was found.
+   * The result of a recovery.
    *
-   * @param lastIndex the last log entry that had changed something, by what was there before; 0 for
-   *     none
+   * @param lastIndex the last log entry with changes in the files before truncation; 0 for none
    */
   record Recovered(List<AuditHead> heads, long lastIndex) {}
 
@@ -39,10 +38,10 @@ final class AuditLogRecovery {
   }
 
   /**
-   * Cuts every trail back to its head.
+   * Truncates every audit log to its head.
    *
-   * @throws AuditDamagedException when a trail is shorter than its head, or its newest segment is
-   *     not what was written
+   * @throws AuditDamagedException when an audit log is shorter than its head, or its newest segment
+   *     is corrupt
    */
   Recovered recover(List<AuditHead> heads, IntPredicate archived) throws IOException {
     DurableFiles.createDirectories(root);
@@ -81,7 +80,7 @@ final class AuditLogRecovery {
         && AuditSegment.file(root, head.event(), head.segment()).toFile().length() == head.length();
   }
 
-  /** Notes up to which log entry the blocks in a file go, as far as they are whole. */
+  /** Raises the last index to that of the file's last complete block. */
   private void noteBlocks(Path file, long from) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       ByteBuffer start = ByteBuffer.allocate(LENGTH_AND_INDEX);
@@ -156,7 +155,7 @@ final class AuditLogRecovery {
     }
   }
 
-  /** An operator renamed a damaged trail: the next block begins another segment. */
+  /** An operator renamed a damaged audit log: the next block begins another segment. */
   private static AuditHead anew(AuditHead head) {
     return new AuditHead(
         head.event(), head.segment(), Long.MAX_VALUE, head.index(), head.version(), head.chain());
@@ -166,7 +165,7 @@ final class AuditLogRecovery {
     return !Files.exists(AuditSegment.directory(root, event)) && wasGivenUp(root, event);
   }
 
-  /** Whether an operator put an event's older trail aside. */
+  /** Whether an operator put an event's older audit log aside. */
   static boolean wasGivenUp(Path root, int event) {
     return Files.isDirectory(root.resolve(event + ".damaged"));
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class AuditSegment {
   static final int HEADER_BYTES = 96;
 
-  /** The length of a file that counts as it is. */
+  /** As a length: the entire file. */
   static final long WHOLE = -1;
 
   private static final byte[] MAGIC = "SKAUDIT1".getBytes(US_ASCII);
@@ -35,7 +35,6 @@ final class AuditSegment {
 
   private AuditSegment() {}
 
-  /** The header's content. */
   record Header(
       int event, int segment, long indexBefore, long versionBefore, HashChainLink previous) {
     ByteBuffer write() {

@@ -60,7 +60,6 @@ final class DeletedEventFiles {
         .toList();
   }
 
-  /** Writes an event's files. */
   void keep(DeletedEvent event) throws IOException {
     Name name = new Name(event.workspace(), event.key(), event.number());
     DurableFiles.createDirectory(root);
@@ -79,7 +78,6 @@ final class DeletedEventFiles {
     }
   }
 
-  /** Deletes the files of some events. */
   void drop(IntPredicate unwanted) throws IOException {
     for (Part part : parts()) {
       if (unwanted.test(part.event().number())) {

@@ -10,7 +10,6 @@ import java.util.HexFormat;
 final class HashChainLink {
   static final int BYTES = 32;
 
-  /** What the first link follows. */
   static final HashChainLink START = new HashChainLink(new byte[BYTES]);
 
   private final byte[] hash;

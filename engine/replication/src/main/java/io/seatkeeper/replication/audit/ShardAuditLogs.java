@@ -33,7 +33,7 @@ public final class ShardAuditLogs implements AutoCloseable {
   private final BlockingQueue<Work> queue = new LinkedBlockingQueue<>();
   private final Semaphore room = new Semaphore(MAX_WAITING_CHANGES);
 
-  /** Released by whoever waits for the writer. */
+  /** Released by threads that wait for the writer. */
   private final Semaphore awaited = new Semaphore(0);
 
   private final Thread thread;
@@ -68,13 +68,13 @@ public final class ShardAuditLogs implements AutoCloseable {
   }
 
   /**
-   * Opens the trails as a snapshot saw them; the log's later entries must be appended again.
+   * Opens the audit logs as a snapshot saw them; the log's later entries must be appended again.
    *
    * @param heads the snapshot's heads; none without a snapshot
    * @param archived the events whose audit logs are verified only when they are read
    * @param index the log index of the snapshot
-   * @param broken told when a trail cannot be written
-   * @throws io.seatkeeper.replication.AuditDamagedException when a trail is not what was written
+   * @param broken called when an audit log cannot be written
+   * @throws io.seatkeeper.replication.AuditDamagedException when an audit log is corrupt
    */
   public static ShardAuditLogs open(
       Path root,
@@ -91,8 +91,8 @@ public final class ShardAuditLogs implements AutoCloseable {
   }
 
   /**
-   * The last log entry that the trails had when they were opened, those included that were cut off:
-   * a node writes here what it has applied. 0 for none.
+   * The last log index in the audit logs before they were truncated on opening; 0 for none. The
+   * node had applied at least that entry.
    */
   public long lastIndexBefore() {
     return lastIndexBefore;
@@ -108,7 +108,7 @@ public final class ShardAuditLogs implements AutoCloseable {
     }
   }
 
-  /** Keeps what a deleted event leaves behind. To be called before its entry is appended. */
+  /** Stores the final state of a deleted event. Call it before appending the event's entry. */
   public void keep(DeletedEvent event) {
     queue.add(new Deletion(event));
   }
@@ -128,8 +128,8 @@ public final class ShardAuditLogs implements AutoCloseable {
   }
 
   /**
-   * Reads the trails of a state that goes on. It shows an entry a moment before that is appended
-   * here: who follows changes would pass over the entry for good.
+   * Returns a reader that waits for the writer. The state shows an entry just before it is appended
+   * here, so a consumer of changes could otherwise skip that entry permanently.
    *
    * @param changedIndex the last entry with changes that the state shows
    */
@@ -137,14 +137,14 @@ public final class ShardAuditLogs implements AutoCloseable {
     return new AuditLogReader(root, this, changedIndex);
   }
 
-  /** Reads what deleted events have left behind; the parameter is that of {@link #reader}. */
+  /** Returns a reader of deleted events, which waits like {@link #reader}. */
   public DeletedEvents deletedEvents(LongSupplier changedIndex) {
     return deleted.reader(new AuditLogReader(root, this, changedIndex)::awaitWritten);
   }
 
   /**
-   * Drops what was kept of events that are deleted only later: the files are a copy that is newer
-   * than the state.
+   * Removes the files of events that are deleted only later, where the files are a newer copy than
+   * the state.
    *
    * @param isThere whether the state has an event
    */
@@ -162,8 +162,8 @@ public final class ShardAuditLogs implements AutoCloseable {
   }
 
   /**
-   * Waits until everything appended so far is in the files, and an entry with changes that may be
-   * appended only later; false on timeout.
+   * Waits until everything appended so far is written, and also the given index, which may not be
+   * appended yet. Returns false on timeout.
    */
   boolean awaitWritten(long index, long nanos) throws InterruptedException {
     long target = Math.max(index, enqueuedIndex);
@@ -209,7 +209,7 @@ public final class ShardAuditLogs implements AutoCloseable {
     }
   }
 
-  /** Lets entries gather: to be woken for each one costs more than to write it. */
+  /** Lets entries accumulate: a wake-up for each one costs more than writing it. */
   private void gather() throws InterruptedException {
     if (queue.isEmpty() && awaited.tryAcquire(GATHER_MILLIS, TimeUnit.MILLISECONDS)) {
       awaited.drainPermits();
@@ -238,7 +238,6 @@ public final class ShardAuditLogs implements AutoCloseable {
     }
   }
 
-  /** Nobody may wait for this thread any more. */
   private void giveUp() {
     ended = true;
     Work left;

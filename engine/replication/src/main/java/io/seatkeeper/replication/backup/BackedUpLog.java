@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> ranges) {
   private static final SnapshotId NOTHING = new SnapshotId(0, -1);
 
-  /** Takes an entry; false to have no more. */
+  /** Receives an entry; returns false to stop. */
   @FunctionalInterface
   interface Taker {
     boolean take(Entry entry) throws IOException, InterruptedException;
@@ -35,12 +35,12 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
     return node.folder();
   }
 
-  /** The first moment that it shows for sure. */
+  /** The earliest wall time that it is certain to cover. */
   long beginWallMillis() {
     return state == null ? 0 : state.wallMillis();
   }
 
-  /** The first moment that it shows; of a log without a state, when it got its first commands. */
+  /** The earliest wall time that it covers; without a state, that of its first commands. */
   long firstWallMillis() throws IOException, InterruptedException {
     long[] first = {beginWallMillis()};
     if (state == null) {
@@ -57,7 +57,7 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
     return state == null ? NOTHING : state.after();
   }
 
-  /** Passes on the entries in order, until the taker wants no more. */
+  /** Visits the entries in order, until the visitor returns false. */
   void each(Taker taker) throws IOException, InterruptedException {
     long next = begin().index() + 1;
     for (EntryRange range : ranges) {
@@ -68,7 +68,7 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
     }
   }
 
-  /** Up to when it goes, by the log's wall time. */
+  /** The latest wall time that it covers. */
   long reach() {
     return ranges.stream()
         .mapToLong(range -> range.last().wallMillis())
@@ -76,7 +76,7 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
   }
 
   /**
-   * Begins to apply it.
+   * Loads its state, ready for the entries to be applied.
    *
    * @param trailsRoot a copy of its audit logs to write to; null to look at the state only
    */

@@ -49,9 +49,9 @@ final class BackupSegment {
   private BackupSegment() {}
 
   /**
-   * An entry as it was copied.
+   * A backed-up entry.
    *
-   * @param bytes its commands; none where it has none
+   * @param bytes empty for an entry without commands
    */
   @SuppressWarnings("ArrayRecordComponent") // compared by nobody
   record Entry(SnapshotId place, byte[] bytes) {
@@ -151,7 +151,6 @@ final class BackupSegment {
     }
   }
 
-  /** Decrypts one batch. */
   @FunctionalInterface
   interface BatchDecryption {
     void decrypt(byte[] batch) throws IOException;

@@ -31,7 +31,6 @@ final class BackupSegmentReader implements Closeable {
   private boolean skippedDamage;
   private boolean torn;
 
-  /** The fields of the file's header. */
   enum Kind {
     PLAIN,
     ENCRYPTED,

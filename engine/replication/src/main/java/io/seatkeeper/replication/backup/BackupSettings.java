@@ -13,13 +13,10 @@ import java.time.Duration;
  */
 public record BackupSettings(
     Path folder, long everyMillis, long keepMillis, BackupEncryption encryption) {
-  /** How often where nothing else is said. */
   public static final long EVERY_MILLIS = 5_000;
 
-  /** How far back where nothing else is said. */
   public static final long KEEP_MILLIS = Duration.ofDays(14).toMillis();
 
-  /** A backup that is not encrypted. */
   public BackupSettings(Path folder, long everyMillis, long keepMillis) {
     this(folder, everyMillis, keepMillis, BackupEncryption.NONE);
   }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** A backup to restore from: a point in a continuous backup, or a full backup. */
 public sealed interface BackupSource permits RestorePoint, FullBackup {
   /**
-   * Makes the empty data directory the first node's of a new cluster.
+   * Initialises an empty data directory as the first node of a new cluster.
    *
-   * @param finish the last step, without which the directory does not become a node's
+   * @param finish the last step, without which the directory stays uninitialised
    * @throws StorageException when the directory is not empty, or the backup is damaged
    */
   NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish)

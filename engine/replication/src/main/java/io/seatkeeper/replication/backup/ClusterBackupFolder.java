@@ -26,7 +26,7 @@ record ClusterBackupFolder(Path place, String cluster, long incarnation, int sha
         folder.resolve(name), cluster, node.incarnation(), node.shards());
   }
 
-  /** What a folder has: the folder of a configuration, or one of those in it. */
+  /** Lists the clusters in the configured backup folder. Also accepts one cluster's folder. */
   static List<ClusterBackupFolder> in(Path folder) throws IOException {
     List<ClusterBackupFolder> found = new ArrayList<>();
     List<Path> places = new ArrayList<>(List.of(folder.toAbsolutePath().normalize()));
@@ -45,16 +45,14 @@ record ClusterBackupFolder(Path place, String cluster, long incarnation, int sha
     return found;
   }
 
-  /** The names of the nodes that have copied something. */
   List<Path> nodes() throws IOException {
     return folders(place);
   }
 
   /**
-   * The folder of a node. When the node was put back to an older state, its copies go on in another
-   * one.
+   * The folder of a node. After a rollback of the node, its backup continues in a new one.
    *
-   * @param life how often that was, as far as the folder shows
+   * @param life the number of rollbacks, as far as the folder shows
    */
   Path of(String name, NodeIdentity node, int life) {
     return place.resolve(name + "." + node.node() + (life == 0 ? "" : "." + life));

@@ -18,12 +18,11 @@ final class ConsistentPointFinder {
   /** More than the clocks differ, less than a move takes to begin again. */
   private static final long AROUND_MILLIS = 1_000;
 
-  /** What ended earlier is of no matter. */
+  /** Moves that ended longer ago than this are ignored. */
   private static final long BEFORE_MILLIS = 60_000;
 
   private ConsistentPointFinder() {}
 
-  /** When a group moved. */
   private record Move(long fromWallMillis, long toWallMillis) {
     boolean disturbs(long wallMillis) {
       return fromWallMillis - AROUND_MILLIS <= wallMillis
@@ -32,8 +31,8 @@ final class ConsistentPointFinder {
   }
 
   /**
-   * The moment itself, or the first calm one after it, or the last one before it where the copies
-   * end in a move.
+   * Returns the point itself or the next one without a move. If the backup ends during a move,
+   * returns the last one before it.
    */
   static RestorePoint near(RestorePoint point, long newestWallMillis)
       throws IOException, InterruptedException {

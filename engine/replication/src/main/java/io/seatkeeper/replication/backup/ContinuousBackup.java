@@ -63,9 +63,9 @@ public final class ContinuousBackup implements AutoCloseable {
   }
 
   /**
-   * Begins to copy.
+   * Starts the backup.
    *
-   * @param name the node's name, for those who look into the folder
+   * @param name the node's name, used in the name of its folder
    */
   public static ContinuousBackup start(Node node, BackupSettings settings, String name) {
     ContinuousBackup backup = new ContinuousBackup(node, settings, name);
@@ -73,7 +73,6 @@ public final class ContinuousBackup implements AutoCloseable {
     return backup;
   }
 
-  /** Where the copies are. */
   public Path folder() {
     return settings.folder();
   }
@@ -90,7 +89,7 @@ public final class ContinuousBackup implements AutoCloseable {
         .orElse(0);
   }
 
-  /** Why nothing was copied last time; empty when something was. */
+  /** The error of the last run; empty if it succeeded. */
   public String fault() {
     return fault;
   }
@@ -100,7 +99,9 @@ public final class ContinuousBackup implements AutoCloseable {
     return copy == null ? -1 : copy.neededIndex();
   }
 
-  /** Begins where an earlier process ended, or after what is of another history. */
+  /**
+   * Opens the newest existing folder of this generation or a later one, or else starts a new one.
+   */
   private void begin(int nextLife) throws IOException {
     PrivateFolder.forBackup(clusterBackupFolder.place());
     copies.values().forEach(ContinuousBackup::close);
@@ -192,8 +193,8 @@ public final class ContinuousBackup implements AutoCloseable {
   }
 
   /**
-   * Has an idle log say what time it is, so that the copy shows that nothing is missing. While
-   * nobody leads, the copy gets older.
+   * Writes a tick to an idle log, so that the backup proves that nothing is missing. Without a
+   * leader, the backup's age grows.
    */
   private void stamp(Replica replica) throws InterruptedException {
     long silentMillis = time.millis() - replica.applied().wallMillis();
@@ -226,7 +227,7 @@ public final class ContinuousBackup implements AutoCloseable {
     }
   }
 
-  /** Copies what is left, if the folder answers soon. */
+  /** Backs up the remaining entries, if the folder responds in time. */
   @Override
   public void close() {
     synchronized (lastRound) {

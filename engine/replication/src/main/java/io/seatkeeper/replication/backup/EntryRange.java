@@ -34,7 +34,7 @@ record EntryRange(Path file, long incarnation, LogPosition first, LogPosition la
   }
 
   /**
-   * Passes on the entries from an index; false if the taker wanted no more.
+   * Visits the entries from an index on; returns false if the visitor stopped early.
    *
    * @throws StorageException when the file no longer has them
    */

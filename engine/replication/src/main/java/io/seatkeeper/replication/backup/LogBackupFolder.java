@@ -36,8 +36,8 @@ record LogBackupFolder(Path root, Path place) {
   record State(Path file, SnapshotId after, long wallMillis) {}
 
   /**
-   * Makes a folder with those above it, but never the root: without its disk that would be a folder
-   * on another one.
+   * Creates a folder and its parents, but never the root: if its disk is not mounted, that would
+   * write to another disk.
    */
   void create(Path folder) throws IOException {
     Path above = Objects.requireNonNull(folder.getParent());

@@ -37,7 +37,7 @@ final class LogBackupWriter {
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
   private static final long FILE_BYTES = 64L * 1024 * 1024;
 
-  /** So much is read and written at a time; a sale may need the same disk meanwhile. */
+  /** The bytes copied between pauses, because sales may need the same disk. */
   private static final long PIECE_BYTES = 4L * 1024 * 1024;
 
   private static final long PAUSE_MILLIS = 20;
@@ -76,15 +76,17 @@ final class LogBackupWriter {
     return copiedWallMillis;
   }
 
-  /** From where on the log still has to be there: the entry copied last shows whose it is. */
+  /**
+   * The index after which the log must be retained: the last copied entry identifies the history.
+   */
   long neededIndex() {
     return copied - 1;
   }
 
   /**
-   * Copies what is new.
+   * Copies the new entries, and a snapshot if one is due.
    *
-   * @throws BackupHistoryMismatchException when what is in the folder did not become this log
+   * @throws BackupHistoryMismatchException when the folder holds another history
    */
   void follow() throws IOException, InterruptedException {
     BackupSegment.Writer open = writer;
@@ -108,8 +110,8 @@ final class LogBackupWriter {
   }
 
   /**
-   * Finds out what is there: of an earlier process, or on another disk. What this process could not
-   * make durable does not count, although it may be read.
+   * Rescans the folder, which an earlier process may have written or another disk replaced. Entries
+   * that this process failed to sync do not count, even if they are readable.
    */
   private void lookAgain() throws IOException {
     abandon();
@@ -137,8 +139,8 @@ final class LogBackupWriter {
   }
 
   /**
-   * A node that was put back to an older state goes on with other entries under the same numbers.
-   * They must not follow those that were copied before.
+   * A rolled-back node writes different entries at the same indexes. They must not be appended to
+   * the existing backup.
    */
   private void requireOwn(Entry last) throws IOException {
     LogEntryProto own = replica.member().division().getRaftLog().get(last.place().index());
@@ -212,7 +214,7 @@ final class LogBackupWriter {
     }
   }
 
-  /** Personal data is to leave the folder as soon as it has left the node. */
+  /** Personal data must leave the backup as soon as it has left the node. */
   private boolean isStateDue() throws IOException {
     boolean old = time.millis() - stateWallMillis >= DAY_MILLIS;
     if (!old && replica.sells()) {
@@ -227,7 +229,7 @@ final class LogBackupWriter {
     return snapshots.isEmpty() ? null : snapshots.getLast();
   }
 
-  /** Copies the newest snapshot with its trails. */
+  /** Copies the newest snapshot with its audit logs. */
   private void copyState() throws IOException {
     SnapshotId newest = newestSnapshot();
     if (newest == null) {
@@ -255,9 +257,7 @@ final class LogBackupWriter {
     }
   }
 
-  /**
-   * Trails only grow, and most of their files are full: what has its length is not written again.
-   */
+  /** Audit logs only grow, so a file whose copy has the same length is skipped. */
   private void copyTrails() throws IOException {
     replica.shard().archives().copying();
     Path trails = source.audit();
@@ -292,8 +292,8 @@ final class LogBackupWriter {
   }
 
   /**
-   * Deletes what no moment needs that is to be restored. Personal data is restored as it was last,
-   * so that nobody comes back who was deleted: only its newest state is kept.
+   * Deletes the files that no point in the retention period needs. Only the newest state of
+   * personal data is kept, so that erased data cannot be restored.
    */
   private void forget() throws IOException {
     long begin = time.millis() - keepMillis;

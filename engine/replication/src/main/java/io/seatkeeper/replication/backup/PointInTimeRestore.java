@@ -35,7 +35,7 @@ public final class PointInTimeRestore {
   }
 
   /**
-   * Makes the empty data directory the first node's of a new cluster.
+   * Initialises an empty data directory as the first node of a new cluster.
    *
    * @throws StorageException when the directory is not empty, or the copies are damaged
    */
@@ -99,7 +99,6 @@ public final class PointInTimeRestore {
     }
   }
 
-  /** Whether the catalogue knows where each event is. */
   private boolean hasPlaces(ShardView view) {
     return groups.stream().allMatch(group -> view.placement(group) != null);
   }

@@ -37,16 +37,15 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     copies = Map.copyOf(copies);
   }
 
-  /** Whether a folder is one to which nodes copy their logs. */
   public static boolean isIn(Path folder) throws IOException {
     return !ClusterBackupFolder.in(folder).isEmpty();
   }
 
   /**
-   * Finds a moment.
+   * Finds a restore point.
    *
-   * @param folder the folder of a configuration, or that of one cluster in it
-   * @param untilWallMillis the moment; null for the newest
+   * @param folder the configured backup folder, or one cluster's folder in it
+   * @param untilWallMillis null for the latest point
    * @throws StorageException when it is not there, or several clusters have it
    * @throws DamagedBackupException when damage ends a log before it
    */
@@ -189,7 +188,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
         : (PersonalDataView) copy.stateAt(PersonalDataState.FACTORY, Long.MAX_VALUE, _ -> {});
   }
 
-  /** The same cluster at another moment, which must be there. */
+  /** The same backup at another time, which it must cover. */
   RestorePoint at(long otherWallMillis) throws IOException, InterruptedException {
     Map<String, BackedUpLog> others = backup.copiesAt(otherWallMillis);
     if (others.isEmpty()) {

@@ -17,7 +17,7 @@ record StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
   private static final long GONE_MILLIS = Duration.ofDays(1).toMillis();
 
   /**
-   * Looks at all folders of the cluster.
+   * Checks the folders of all of the cluster's nodes.
    *
    * @param own the one that is being written
    */

@@ -49,7 +49,10 @@ record VerifiedBackup(
         .groups(log -> activated.containsKey(log) && activated.get(log) <= wallMillis);
   }
 
-  /** Up to when all sales logs can be restored. An idle personal data log has no later entries. */
+  /**
+   * The time up to which all sales logs can be restored. An idle personal data log has no later
+   * entries.
+   */
   long reach() {
     return salesLogs(Long.MAX_VALUE).stream().mapToLong(this::reachOf).min().orElseThrow();
   }

@@ -31,7 +31,6 @@ final class Batch {
   private long appliedNanos;
   private boolean settled;
 
-  /** A command in line for the log. */
   static final class Waiting {
     private final byte[] bytes;
     private final @Nullable CompletableFuture<Reply> caller;
@@ -43,7 +42,7 @@ final class Batch {
 
     /**
      * @param caller null for a command of the node itself
-     * @param home answers the caller
+     * @param home completes the caller's future
      */
     Waiting(
         byte[] bytes,
@@ -61,7 +60,6 @@ final class Batch {
       this.begins = PriorityLanes.isBeginning(bytes);
     }
 
-    /** A command of the node itself. */
     static Waiting own(byte[] bytes, long nowNanos) {
       return new Waiting(
           bytes, null, Runnable::run, CommandTrace.NONE, CancellationCheck.ALWAYS, nowNanos);
@@ -75,7 +73,6 @@ final class Batch {
       return caller;
     }
 
-    /** Answers the caller. */
     Executor home() {
       return home;
     }
@@ -92,12 +89,11 @@ final class Batch {
       return enqueuedNanos;
     }
 
-    /** Whether it begins a purchase. */
     boolean begins() {
       return begins;
     }
 
-    /** Tells that it was taken out of the line, for the log or because nobody waits any more. */
+    /** Traces the time in the queue, whether the command was then submitted or rejected. */
     void traceQueued(String shard, long takenNanos) {
       // It may have come while the batch was made, after the look at the clock.
       trace.queued(shard, new Interval(enqueuedNanos, Math.max(enqueuedNanos, takenNanos)));
@@ -121,7 +117,6 @@ final class Batch {
     return submittedNanos;
   }
 
-  /** How many wait for replies. */
   int callers() {
     return callers;
   }
@@ -143,26 +138,24 @@ final class Batch {
     return true;
   }
 
-  /** The log is about to apply it. */
   void committed() {
     if (traced) {
       committedNanos = time.nanos();
     }
   }
 
-  /** It is applied. */
   void applied() {
     if (traced) {
       appliedNanos = time.nanos();
     }
   }
 
-  /** Whether somebody is told of a command's way, which may take a moment. */
+  /** Whether any command is traced, which may take time. */
   boolean isTraced() {
     return traced;
   }
 
-  /** Answers the callers with what their commands led to. */
+  /** Completes the callers' futures with their outcomes. */
   void complete(String shard, AppliedShard.Entry entry, CausalToken token, CommandQueue queue) {
     if (traced) {
       traceApplied(shard, entry.index());
@@ -177,12 +170,11 @@ final class Batch {
         });
   }
 
-  /** Answers one caller, by its place in the batch. */
   private interface Answering {
     void answer(int position, CompletableFuture<Reply> caller);
   }
 
-  /** Wakes each of those who answer once, for all of their callers. */
+  /** Submits one task to each executor, for all of its callers. */
   private void answer(CommandQueue queue, Answering answering) {
     IdentityHashMap<Executor, IntArrayList> homes = new IdentityHashMap<>();
     for (int position = 0; position < commands.size(); position++) {
@@ -215,7 +207,7 @@ final class Batch {
     }
   }
 
-  /** Answers the callers that there is no reply. */
+  /** Fails all callers' futures. */
   void fail(String shard, ShardException answer, CommandQueue queue) {
     if (traced) {
       Interval commit = new Interval(submittedNanos, time.nanos());

@@ -35,10 +35,11 @@ final class BatchLinger {
   }
 
   /**
-   * Opens before callers are answered, if that is worth it; then this thread must {@link #await}.
+   * Opens the window before replies are sent, if worthwhile. If so, this thread must then call
+   * {@link #await}.
    *
-   * @param entryNanos how long their entry took. One entry for all pays if all can come back within
-   *     that time, so these get their share of it
+   * @param entryNanos the latency of the callers' entry. Merging entries pays if all clients return
+   *     within that time, so these callers get their share of it
    */
   boolean open(int callers, long entryNanos) {
     if (callers < 2) {
@@ -55,7 +56,7 @@ final class BatchLinger {
     return true;
   }
 
-  /** Waits until as many have come as were answered, or the time is over. */
+  /** Waits until as many requests have arrived as replies were sent, or the window ends. */
   void await() {
     long leftNanos;
     while (queued.getAsInt() < expected && (leftNanos = endNanos - time.nanos()) > 0) {
@@ -71,7 +72,7 @@ final class BatchLinger {
     return waiter != null;
   }
 
-  /** A request was put in line; whether who waits here will take it. */
+  /** Reports a queued request; returns whether a lingering thread will submit it. */
   boolean takes() {
     Thread waiting = waiter;
     if (waiting != null && queued.getAsInt() >= expected) {

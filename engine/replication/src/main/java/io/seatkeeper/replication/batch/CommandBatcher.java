@@ -70,15 +70,11 @@ public final class CommandBatcher implements AutoCloseable {
   private volatile ShardObserver observer = ShardObserver.NONE;
   private long nextCallId = 1;
 
-  /** Where entries go. */
   public interface EntryLog {
-    /** Hands an entry to the log; completes with what is known of its fate. */
     CompletableFuture<Fate> append(long callId, byte[] entry);
   }
 
-  /** What became of an entry. */
   public enum Fate {
-    /** It has been applied. */
     APPLIED,
     /** It never reached the log. */
     NOT_APPENDED,
@@ -87,9 +83,9 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Makes a batcher.
+   * Creates a batcher.
    *
-   * @param broken told when this can no longer work
+   * @param broken called on a fatal failure
    */
   public CommandBatcher(
       String shard,
@@ -126,9 +122,10 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Puts a request in line.
+   * Queues a request.
    *
-   * @param home answers the caller and takes that at once; null for a thread of this
+   * @param home completes the future, and must accept tasks without blocking; null for the
+   *     batcher's reply thread
    */
   public CompletableFuture<Reply> submit(
       byte[] command, CommandTrace trace, CancellationCheck wanted, @Nullable Executor home) {
@@ -154,7 +151,7 @@ public final class CommandBatcher implements AutoCloseable {
     return caller;
   }
 
-  /** This node leads from now on, everything logged before is applied. */
+  /** Called once this node leads and has applied all earlier entries. */
   public void leads() {
     leadershipIsNew = true;
     leading = true;
@@ -162,15 +159,15 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * This node does not lead any more: what waits was not carried out and is for the next leader.
-   * What is in flight may still be applied.
+   * Called on loss of leadership. Queued commands are rejected, to be sent to the next leader.
+   * Entries in flight may still be applied.
    */
   public void follows() {
     leading = false;
     wake();
   }
 
-  /** The log answers nobody any more: those who wait are told so, and nobody else may. */
+  /** Fails all waiting requests and rejects new ones, because the log no longer responds. */
   public void abandon() {
     abandoned = true;
     accepting = false;
@@ -190,7 +187,9 @@ public final class CommandBatcher implements AutoCloseable {
     return leading;
   }
 
-  /** Whether it leads and its clock does not go on from what is applied yet. */
+  /**
+   * Whether this node has become leader, but its clock has not resumed from the applied state yet.
+   */
   public boolean isLeadershipNew() {
     return leadershipIsNew;
   }
@@ -200,7 +199,7 @@ public final class CommandBatcher implements AutoCloseable {
     clock.follow(others);
   }
 
-  /** Whether nothing waits and nothing is under way. */
+  /** Whether nothing is queued or in flight. */
   public boolean isIdle() {
     return inFlight.isEmpty() && queue.isEmpty();
   }
@@ -229,7 +228,7 @@ public final class CommandBatcher implements AutoCloseable {
     }
   }
 
-  /** The commands of an entry were applied: frees its place and has its callers answered. */
+  /** Frees the slot of an applied entry, and sends its replies. */
   public void applied(long callId, AppliedShard.Entry entry, CausalToken token) {
     Batch batch = inFlight.get(callId);
     long tookNanos = batch == null ? 0 : time.nanos() - batch.submittedNanos();
@@ -257,8 +256,8 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Submits what waits on the log's own thread: to wake this one for it would take longer than all
-   * the rest. False when there is nothing, or this thread is at it.
+   * Submits the next batch on the log's thread: waking the batcher's thread would cost more than
+   * the work itself. Returns false if there is none, or that thread holds the lock.
    */
   private boolean submitNext() {
     if (!running || !turn.tryLock()) {
@@ -299,7 +298,7 @@ public final class CommandBatcher implements AutoCloseable {
     }
   }
 
-  /** Does all that is to be done now; whether an entry was submitted. */
+  /** Does all work that is due; returns whether an entry was submitted. */
   private boolean takeTurn() {
     if (abandoned) {
       answerAll();
@@ -319,8 +318,8 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Entries of an earlier leadership that are not applied by now will hardly be; one that was
-   * handed on just when the leadership came back may.
+   * Entries still in flight have an unknown outcome: most are lost, but one that was submitted just
+   * as leadership returned may be applied.
    */
   private void beginLeadership() {
     giveUpOnFlying();
@@ -419,7 +418,7 @@ public final class CommandBatcher implements AutoCloseable {
     }
   }
 
-  /** Answers those in line that nothing was done, and those in flight that nobody knows. */
+  /** Fails queued requests as not executed, and those in flight with an unknown outcome. */
   private void answerAll() {
     accepting = false;
     refuseQueued();
@@ -459,14 +458,16 @@ public final class CommandBatcher implements AutoCloseable {
     }
   }
 
-  /** While the log is full nobody has to wake it for a request: an entry that is applied does. */
+  /**
+   * While the maximum number of entries is in flight, the next applied entry triggers the batch.
+   */
   private void wakeForRoom() {
     if (inFlight.size() < bounds.entriesInFlight() && !linger.takes()) {
       wake();
     }
   }
 
-  /** Takes no more requests, waits for those in flight, and answers everyone. */
+  /** Stops accepting requests, waits for those in flight, and completes all futures. */
   @Override
   public void close() {
     accepting = false;

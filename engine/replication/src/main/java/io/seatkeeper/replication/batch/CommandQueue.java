@@ -33,7 +33,7 @@ public final class CommandQueue {
     this.bounds = bounds;
   }
 
-  /** Puts a request at the end of the line; returns why not, or null. */
+  /** Enqueues a request; returns the rejection, or null on success. */
   @Nullable ShardException offer(Waiting command) {
     int length = command.bytes().length;
     if (EntryFormat.HEADER_BYTES + EntryFormat.BYTES_PER_COMMAND + length > bounds.batchBytes()) {
@@ -59,12 +59,12 @@ public final class CommandQueue {
     return null;
   }
 
-  /** What those who begin may use of so many places. */
+  /** The part of a capacity that is open to requests that start a purchase. */
   static int open(int places) {
     return places - places / 4;
   }
 
-  /** Takes what fits into one entry, those who finish a purchase first. */
+  /** Takes what fits into one entry, starting with requests that complete a purchase. */
   List<Waiting> takeBatch() {
     List<Waiting> taken = new ArrayList<>();
     long left = (long) bounds.batchBytes() - EntryFormat.HEADER_BYTES;
@@ -89,7 +89,6 @@ public final class CommandQueue {
     return takeIf(head -> head.enqueuedNanos() - nanos < 0);
   }
 
-  /** Takes whoever is next. */
   @Nullable Waiting poll() {
     return takeIf(_ -> true);
   }
@@ -107,7 +106,6 @@ public final class CommandQueue {
     return waiting.isEmpty();
   }
 
-  /** That many callers have been answered. */
   void answered(int callers) {
     unanswered.addAndGet(-callers);
   }

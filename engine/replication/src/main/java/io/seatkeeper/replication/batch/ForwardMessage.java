@@ -32,10 +32,10 @@ public final class ForwardMessage {
   /**
    * Commands for one group.
    *
-   * <p>The contexts come after everything that builds before them read, and only those that are not
-   * empty, each with its command's position: such builds carry the commands out all the same.
+   * <p>Only non-empty contexts are encoded, each with its command's position. They come last, so
+   * that older builds ignore them.
    *
-   * @param contexts what traces go on with, one for each command; empty texts for most
+   * @param contexts a trace context for each command; mostly empty
    */
   public record Ask(String group, List<byte[]> commands, List<String> contexts) {
     public byte[] toBytes() {
@@ -58,7 +58,7 @@ public final class ForwardMessage {
       return new Ask(group, commands, contexts(reader, commands.size()));
     }
 
-    /** A context that cannot be read is none: the command matters more. */
+    /** Unreadable contexts are dropped: the commands matter more. */
     private static List<String> contexts(PeerReader reader, int commands) {
       List<String> contexts = new ArrayList<>(Collections.nCopies(commands, ""));
       try {
@@ -110,8 +110,8 @@ public final class ForwardMessage {
   }
 
   /**
-   * The answers to so many commands. Where they cannot be read nobody here knows what became of the
-   * commands, and nobody may say that they were not carried out.
+   * Decodes one response for each command. If the message is unreadable, all outcomes are unknown:
+   * the commands may have been executed.
    */
   public static List<LeaderForwarder.Answer> answers(byte[] message, int commands) {
     try {

@@ -52,35 +52,27 @@ public final class LeaderForwarder implements AutoCloseable {
   private volatile boolean running = true;
   private volatile long pausedUntilNanos;
 
-  /**
-   * Who leads a shard.
-   *
-   * @param id tells leaders apart
-   * @param carryOut brings commands there; completes with an answer for each, in order
-   */
+  /** A shard's leader, and the transport to it. */
   public record Leader(String id, Carrier carryOut) {}
 
-  /** The way to a leader. */
   @FunctionalInterface
   public interface Carrier {
     /**
-     * Completes with the answers, or exceptionally when nobody knows what was done.
+     * Completes with a response for each command, in order, or exceptionally if the outcome is
+     * unknown.
      *
-     * @param contexts what the leader's {@link CommandTrace.Source} goes on with, one for each
+     * @param contexts a context for the leader's {@link CommandTrace.Source} for each command
      */
     CompletableFuture<List<Answer>> carry(List<byte[]> commands, List<String> contexts);
   }
 
-  /** What a leader says to one command: a reply, or why there is none. */
+  /** The leader's response to one command: a reply or a failure. */
   public sealed interface Answer {}
 
-  /** It was carried out. */
   public record Replied(Reply reply) implements Answer {}
 
-  /** There is no reply. */
   public record NotReplied(ShardException why) implements Answer {}
 
-  /** A command on its way. */
   private static final class Ask {
     final byte[] command;
     final boolean repeatable;
@@ -112,9 +104,9 @@ public final class LeaderForwarder implements AutoCloseable {
   private record Call(String leader, List<Ask> asks, AtomicBoolean settled) {}
 
   /**
-   * Makes a forwarder.
+   * Creates a forwarder.
    *
-   * @param leaders says who leads at the moment; null for nobody
+   * @param leaders supplies the current leader, or null
    */
   public LeaderForwarder(
       String shard,
@@ -134,11 +126,11 @@ public final class LeaderForwarder implements AutoCloseable {
   }
 
   /**
-   * Has a command carried out by the leader.
+   * Forwards a command to the leader.
    *
-   * @param repeatable whether it has one effect however often it arrives
-   * @param uncertain whether it may have been carried out already
-   * @param wanted asked before it is sent, unless it is uncertain
+   * @param repeatable whether it is idempotent
+   * @param uncertain whether it may have been executed already
+   * @param wanted checked before sending, unless the command may have been executed
    */
   public CompletableFuture<Reply> submit(
       byte[] command,
@@ -178,12 +170,12 @@ public final class LeaderForwarder implements AutoCloseable {
     return unansweredBytes.get();
   }
 
-  /** Commands refused because too many were waiting. */
+  /** Commands rejected because too many were waiting. */
   public long refused() {
     return refused.sum();
   }
 
-  /** There may be another leader now. */
+  /** Called when the leader may have changed. */
   public void wake() {
     if (idle.compareAndSet(true, false)) {
       LockSupport.unpark(thread);
@@ -306,7 +298,6 @@ public final class LeaderForwarder implements AutoCloseable {
     }
   }
 
-  /** What is under way to a leader that leads no more need not be waited for. */
   private void giveUpOnOtherLeaders(@Nullable Leader leader) {
     if (leader == null) {
       return;
@@ -326,9 +317,8 @@ public final class LeaderForwarder implements AutoCloseable {
   }
 
   /**
-   * An election takes a second or two, which nobody is to notice. Where nobody has led for longer,
-   * each further command is refused at once: those who wait have places that others need, who want
-   * something of other shards.
+   * Commands wait out an election, which takes a second or two. After a longer time without a
+   * leader they are rejected at once, because they use capacity that other shards' requests need.
    */
   private boolean isLate(Ask ask, long now) {
     if (ask.uncertain) {
@@ -387,7 +377,7 @@ public final class LeaderForwarder implements AutoCloseable {
             + " executed. Retry with the same idempotency key.");
   }
 
-  /** Answers everyone and ends. */
+  /** Fails all pending commands and stops the thread. */
   @Override
   public void close() {
     running = false;

@@ -17,7 +17,6 @@ final class PriorityLanes<T> {
   private final Queue<T> beginning = new ConcurrentLinkedQueue<>();
   private final List<Queue<T>> inOrder = List.of(finishing, beginning);
 
-  /** Whether an encoded command begins a purchase. */
   static boolean isBeginning(byte[] command) {
     return CommandCodec.holds(command);
   }
@@ -26,7 +25,7 @@ final class PriorityLanes<T> {
     (begins ? beginning : finishing).add(member);
   }
 
-  /** Takes whoever is first in one of the lines and passes a test; null when neither does. */
+  /** Removes the first head of a lane that passes a test; null if neither does. */
   @Nullable T takeIf(Predicate<T> test) {
     for (Queue<T> line : inOrder) {
       T head = line.peek();

@@ -20,9 +20,9 @@ final class ReplyDispatcher implements AutoCloseable {
   private final ReplyThread replyThread;
 
   /**
-   * Callers of a shard.
+   * Creates a dispatcher.
    *
-   * @param queue counts them until they are answered
+   * @param queue counts callers until they have their reply
    */
   ReplyDispatcher(String shard, CommandQueue queue, TimeSource time) {
     this.shard = shard;
@@ -35,12 +35,10 @@ final class ReplyDispatcher implements AutoCloseable {
     replyThread.start();
   }
 
-  /** Where a caller is answered that has named no place. */
   Executor orOwn(@Nullable Executor home) {
     return home == null ? replyThread : home;
   }
 
-  /** Tells the callers of an entry what their commands led to. */
   void complete(Batch batch, AppliedShard.Entry entry, CausalToken token) {
     if (batch.settle()) {
       batch.applied();
@@ -48,14 +46,14 @@ final class ReplyDispatcher implements AutoCloseable {
     }
   }
 
-  /** Tells the callers of an entry that there is no reply, unless they have one. */
+  /** Fails a batch's callers, unless they already have their replies. */
   void fail(Batch batch, ShardException answer) {
     if (batch.settle()) {
       answer(batch, () -> batch.fail(shard, answer, queue));
     }
   }
 
-  /** To tell of a command's way may take a moment, which the log's thread does not have. */
+  /** Tracing may be slow, so it stays off the log's thread. */
   private void answer(Batch batch, Runnable answers) {
     if (batch.isTraced()) {
       replyThread.execute(answers);
@@ -64,7 +62,7 @@ final class ReplyDispatcher implements AutoCloseable {
     }
   }
 
-  /** Tells a caller that its command was not carried out. */
+  /** Fails a command that was not executed. */
   void refuse(Waiting command, ShardException answer) {
     CompletableFuture<Reply> caller = command.caller();
     if (caller != null) {
@@ -90,7 +88,7 @@ final class ReplyDispatcher implements AutoCloseable {
         "The log did not report the request's outcome. Retry with the same idempotency key.");
   }
 
-  /** Answers whoever is left. */
+  /** Delivers the remaining replies. */
   @Override
   public void close() {
     replyThread.close();

@@ -19,7 +19,7 @@ final class ReplyThread implements Executor, AutoCloseable {
   private final Thread thread;
   private volatile boolean ended;
 
-  /** Behind the last answer. */
+  /** Marks the end of the queue. */
   private enum Last implements Runnable {
     ANSWER;
 
@@ -63,7 +63,7 @@ final class ReplyThread implements Executor, AutoCloseable {
     }
   }
 
-  /** Answers whoever came after the end; each answer is taken by one thread. */
+  /** Delivers replies that were queued after closing; each is taken by exactly one thread. */
   private void answerLeft() {
     Runnable left;
     while ((left = answers.poll()) != null) {
@@ -71,7 +71,7 @@ final class ReplyThread implements Executor, AutoCloseable {
     }
   }
 
-  /** Answers what is left and ends. */
+  /** Delivers the remaining replies and stops the thread. */
   @Override
   public void close() {
     answers.add(Last.ANSWER);

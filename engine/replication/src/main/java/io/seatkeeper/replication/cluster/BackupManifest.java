@@ -42,17 +42,15 @@ public record BackupManifest(
     files = Map.copyOf(files);
   }
 
-  /** Where a log's part is. */
   static Path place(Path root, String group) {
     return root.resolve(group);
   }
 
-  /** Where a backup has its manifest. */
   public static Path file(Path root) {
     return root.resolve(NAME);
   }
 
-  /** Hashes what is there and writes the manifest of it. */
+  /** Hashes the backup's files and writes their manifest. */
   static BackupManifest write(
       Path root, String cluster, long incarnation, int shards, Map<String, SnapshotId> snapshots)
       throws IOException {
@@ -65,9 +63,9 @@ public record BackupManifest(
   }
 
   /**
-   * Reads the manifest and holds every file against it.
+   * Reads the manifest and verifies every file against it.
    *
-   * @throws StorageException naming what is missing, changed or too much
+   * @throws StorageException naming a missing, changed or extra file
    */
   public static BackupManifest verified(Path root) throws IOException {
     Path file = root.resolve(NAME);

@@ -38,27 +38,26 @@ public final class ClusterAdminClient {
   /**
    * A node as this one sees it.
    *
-   * @param hello what it said of itself last
+   * @param hello its latest status
    * @param self whether it is this node
-   * @param answers whether it said that just now
-   * @param silentMillis how long ago it said it
+   * @param answers whether that status is recent
+   * @param silentMillis the age of that status
    */
   public record Seen(PeerStatus hello, boolean self, boolean answers, long silentMillis) {}
 
-  /** Says something of this node in words that the layers above know. */
+  /** Produces reports on this node, in a format that the upper layers define. */
   @FunctionalInterface
   public interface Reporter {
     /**
      * A report, at most a megabyte.
      *
-     * @param subject what it is to be about
-     * @param amount how much of that
+     * @param amount how much of the subject to include
      */
     byte[] report(String subject, int amount);
   }
 
   /**
-   * @param own what this node says of itself
+   * @param own this node's status
    * @param members the members of this node's logs, as it knows them
    */
   ClusterAdminClient(
@@ -79,12 +78,11 @@ public final class ClusterAdminClient {
     service.handle(PeerMethod.REPORT, this::report);
   }
 
-  /** Has reports of this node made, for the others and for itself. */
   public void onReport(Reporter makesReports) {
     reporter = makesReports;
   }
 
-  /** This node, and every other that is a member or answers, by what was heard of it last. */
+  /** This node and every other that is a member or reachable, with its latest status. */
   public List<Seen> nodes() {
     List<Seen> seen = new ArrayList<>();
     seen.add(new Seen(own.get(), true, true, 0));
@@ -114,10 +112,9 @@ public final class ClusterAdminClient {
   }
 
   /**
-   * Asks all other nodes that answer for a report, all at one time.
+   * Requests a report from all other reachable nodes in parallel.
    *
-   * @param deadlineMillis for so long, at most
-   * @return the reports by their nodes' ids; a node that does not answer, or is of a build that
+   * @return the reports by their nodes' ids; a node that does not respond, or is of a build that
    *     makes no reports, is left out
    */
   public Map<String, byte[]> reports(String subject, int amount, long deadlineMillis) {
@@ -146,20 +143,21 @@ public final class ClusterAdminClient {
   }
 
   /**
-   * Hands the leadership of a shard to a node and returns when it was accepted.
+   * Transfers the leadership of a shard to a node and returns when it was accepted.
    *
    * @throws PeerRefusedException when that is not possible, saying why
-   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the leader does not answer
+   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the leader does not
+   *     respond
    */
   public void transfer(String shard, String node) {
     router.transfer(answering(), shard, node);
   }
 
   /**
-   * Has a node hand its leaderships over and be ready for nothing new, or take work again.
+   * Starts or ends draining: the node transfers its leaderships and reports not ready.
    *
-   * @throws PeerRefusedException when no such node answers
-   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when it does not any more
+   * @throws PeerRefusedException when no such node responds
+   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when the call gets no response
    */
   public void drain(String node, boolean draining) {
     router.drain(answering(), node, draining);
@@ -179,7 +177,7 @@ public final class ClusterAdminClient {
     return nodes().stream().filter(Seen::answers).map(Seen::hello).toList();
   }
 
-  /** This node is not asked over the network: its own address may not lead back to it. */
+  /** Calls to this node bypass the network: it may be unable to reach its own address. */
   private CompletableFuture<byte[]> ask(
       PeerStatus node, PeerMethod method, byte[] request, long deadlineMillis) {
     return node.node().equals(own.get().node())

@@ -94,7 +94,7 @@ public final class ClusterBackup {
     }
   }
 
-  /** Nodes show when they were last backed up; one that does not hear of it shows an older time. */
+  /** Nodes report the time of the last backup; one that misses this call reports an older time. */
   private static void tell(PeerChannels peers, List<PeerStatus> nodes) {
     List<CompletableFuture<byte[]>> told =
         nodes.stream()
@@ -117,8 +117,7 @@ public final class ClusterBackup {
   /**
    * Copies a cluster.
    *
-   * @param nodes what its nodes say of themselves
-   * @param placements asks the catalogue's leader which group is where
+   * @param placements fetches the groups' placements from the catalogue's leader
    * @param target an empty directory, or none yet
    * @throws PeerRefusedException when a group moves; the directory then has no manifest
    */
@@ -194,10 +193,11 @@ public final class ClusterBackup {
   }
 
   /**
-   * Copies a node that runs on this machine and has nobody else in its cluster.
+   * Copies a single-node cluster that runs on this machine.
    *
    * @param data its data directory
-   * @param wanted whose that is, with what {@link #snapshots} said, and no files yet
+   * @param wanted a manifest with the node's identity and the result of {@link #snapshots}, but no
+   *     files
    * @param target an empty directory, or none yet
    */
   public static BackupManifest copyDirectory(Path data, BackupManifest wanted, Path target)
@@ -227,12 +227,11 @@ public final class ClusterBackup {
     make(target);
   }
 
-  /** Where a backup has the snapshot of a log. */
   public static Path snapshotFile(Path backup, String log) {
     return BackupManifest.place(backup, log).resolve(SNAPSHOT);
   }
 
-  /** Where a backup has the audit logs and archives of a log. */
+  /** The folder with a log's audit logs and archives. */
   public static Path auditFolder(Path backup, String log) {
     return BackupManifest.place(backup, log).resolve(AUDIT);
   }
@@ -282,15 +281,16 @@ public final class ClusterBackup {
   }
 
   /**
-   * Makes the empty data directory the first node's of a new cluster that goes on from a backup.
+   * Initialises an empty data directory as the first node of a new cluster that continues from a
+   * backup.
    *
-   * @throws StorageException when the backup is not whole, or the directory is not empty
+   * @throws StorageException when the backup is incomplete, or the directory is not empty
    */
   public static NodeIdentity restore(Path backup, Path dataDirectory) throws IOException {
     return restore(backup, dataDirectory, _ -> {});
   }
 
-  /** The same with a last step, without which the directory does not become a node's. */
+  /** The same with a last step, without which the directory stays uninitialised. */
   public static NodeIdentity restore(Path backup, Path dataDirectory, DataDirectory.Filling finish)
       throws IOException {
     BackupManifest manifest = BackupManifest.verified(backup);

@@ -127,7 +127,6 @@ public final class ClusterParticipant implements AutoCloseable {
     disk.start();
   }
 
-  /** What an operator sees and does through this node. */
   public ClusterAdminClient operator() {
     return clusterAdminClient;
   }
@@ -136,7 +135,7 @@ public final class ClusterParticipant implements AutoCloseable {
     return replicas.get().stream().flatMap(replica -> replica.member().peers().stream()).toList();
   }
 
-  /** How many nodes are in the catalogue's log, with or without a vote. */
+  /** The number of members of the catalogue's log, including non-voters. */
   public int size() {
     return replicas.get().getFirst().member().peers().size();
   }
@@ -201,7 +200,6 @@ public final class ClusterParticipant implements AutoCloseable {
             Runtime.getRuntime().maxMemory()));
   }
 
-  /** The node is open for requests from now on. */
   public void opened() {
     openedNanos = time.nanos();
   }
@@ -224,8 +222,8 @@ public final class ClusterParticipant implements AutoCloseable {
   }
 
   /**
-   * How far each other node's wall clock is ahead of this one's, by the node's name, milliseconds:
-   * as much of it as is sure. Nodes that do not answer are left out.
+   * The offset of each reachable node's wall clock from this one's, by name, in milliseconds and
+   * less the measurement error. Positive if the other is ahead.
    */
   public Map<String, Long> clockOffsets() {
     Map<String, Long> offsets = new TreeMap<>();
@@ -236,14 +234,13 @@ public final class ClusterParticipant implements AutoCloseable {
     return offsets;
   }
 
-  /** The name of a node by its id; the id itself where nothing was ever heard of it. */
+  /** The name of a node by its id; the id itself if the name is unknown. */
   public String nameOf(String node) {
     String own = identity.node().toString();
     String name = node.equals(own) ? cluster.name() : ages.nameOf(node);
     return name.isEmpty() ? node : name;
   }
 
-  /** Who votes in each log, whom it misses, and whether this node should have a vote. */
   public List<QuorumStatus> votes() {
     return votes.all();
   }
@@ -280,7 +277,9 @@ public final class ClusterParticipant implements AutoCloseable {
         hello(ages.toldTo(caller == null ? "" : caller.node())).toBytes());
   }
 
-  /** Where the others are by any account; who has moved is found at one of these. */
+  /**
+   * All known addresses of other nodes, from any source, so that a node that has moved is found.
+   */
   private Collection<String> others() {
     Set<String> addresses = new LinkedHashSet<>(cluster.seeds());
     addresses.addAll(callers.values());
@@ -361,7 +360,6 @@ public final class ClusterParticipant implements AutoCloseable {
     return admission.whatIsMissing();
   }
 
-  /** Whether this node was told to hand its work over. */
   public boolean isDraining() {
     return draining;
   }
@@ -377,7 +375,7 @@ public final class ClusterParticipant implements AutoCloseable {
     return new byte[0];
   }
 
-  /** Carries out an operator's order to move a placement group. */
+  /** Executes an operator's command to move a placement group. */
   @FunctionalInterface
   public interface Mover {
     /**
@@ -388,7 +386,6 @@ public final class ClusterParticipant implements AutoCloseable {
     void move(String group, String toShard) throws InterruptedException;
   }
 
-  /** Has orders to move groups carried out. */
   public void onMove(Mover carriesOut) {
     mover = carriesOut;
   }

@@ -51,9 +51,9 @@ public final class ClusterSetup implements AutoCloseable {
   private final OperatorCommandRouter router;
 
   /**
-   * Setting up the node with a configuration.
+   * Prepares to set up the node with this configuration.
    *
-   * @throws NodeStartException when its certificates are not right
+   * @throws NodeStartException when its certificates are invalid
    */
   public ClusterSetup(NodeConfig config) {
     this.config = config;
@@ -67,23 +67,20 @@ public final class ClusterSetup implements AutoCloseable {
             config.time());
   }
 
-  /** The name of the node that is set up. */
   public String name() {
     return cluster.name();
   }
 
-  /** Where the node that is set up keeps everything. */
   public Path dataDirectory() {
     return config.dataDirectory();
   }
 
-  /** Whether the data directory is a node's already. */
   public boolean isNodes() {
     return DataDirectory.isNodes(config.dataDirectory());
   }
 
   /**
-   * Makes the empty data directory the first node's of a new cluster.
+   * Initialises an empty data directory as the first node of a new cluster.
    *
    * @param shards how many shards keep its events, 1 to {@link NodeIdentity#MAX_SHARDS}
    * @throws StorageException when the directory is not empty or cannot be written
@@ -104,9 +101,9 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * Makes the empty data directory a further node's of the cluster that the seeds belong to.
+   * Initialises an empty data directory as a new node of the cluster that the seeds belong to.
    *
-   * @throws PeerUnreachableException when no seed answers; nothing was written
+   * @throws PeerUnreachableException when no seed responds; nothing was written
    * @throws PeerRefusedException when the seeds belong to several clusters; nothing was written
    * @throws StorageException when the directory is not empty or cannot be written
    */
@@ -136,13 +133,12 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * Says that the whole cluster was stopped in order, and its directories moved: the node goes on
-   * with the one that it has here, as the node that it was.
+   * Confirms that the whole cluster was shut down cleanly and its directories were moved. The node
+   * keeps its identity and its data.
    *
-   * @param putBack whether it says instead that all disks of the cluster were put back to an
-   *     earlier state: what was sold since then is given up
-   * @throws StorageException when it was not stopped in order, or is in use; nothing was changed
-   * @throws PeerRefusedException when its cluster sells: the node can join that again
+   * @param putBack confirms instead that all disks were rolled back; later sales are lost
+   * @throws StorageException when it was not shut down cleanly, or is in use; nothing was changed
+   * @throws PeerRefusedException when its cluster has a leader, so that the node can rejoin
    */
   public NodeIdentity moved(boolean putBack) throws IOException {
     Path place = config.dataDirectory();
@@ -167,9 +163,9 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * What every reachable node says of itself; at least one.
+   * The status of every reachable node; at least one.
    *
-   * @throws PeerUnreachableException when nobody answers
+   * @throws PeerUnreachableException when no node responds
    */
   public List<PeerStatus> hellos() {
     List<String> addresses = new ArrayList<>(cluster.seeds());
@@ -213,10 +209,10 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * What the first node that can tell reports on a subject.
+   * Returns the first report that a node gives on a subject.
    *
-   * @param nodes whom to ask, one after the other
-   * @return empty when all are of builds that do not know the subject, or start
+   * @param nodes tried in order
+   * @return empty if all are starting or do not support the subject
    */
   public Optional<byte[]> report(List<PeerStatus> nodes, String subject) {
     byte[] request = new PeerWriter().text(subject).number(0).toBytes();
@@ -236,7 +232,6 @@ public final class ClusterSetup implements AutoCloseable {
     return config.time();
   }
 
-  /** The connections it asks over. */
   PeerChannels peers() {
     return peers;
   }
@@ -246,22 +241,22 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * Has a node hand its leaderships over and be ready for nothing new, or take work again.
+   * Starts or ends draining: the node transfers its leaderships and reports not ready.
    *
    * @param name the node's name
-   * @throws PeerRefusedException when no such node answers
+   * @throws PeerRefusedException when no such node responds
    */
   public void drain(String name, boolean draining) {
     router.drain(hellos(), name, draining);
   }
 
   /**
-   * Removes a node for good: its vote goes to one that has caught up, and it ends itself.
+   * Removes a node permanently: a caught-up node gets its vote, and it stops.
    *
    * @param name the node's name, or its id
    * @param heir the name of the node that must get its votes; empty for any that has caught up
-   * @throws PeerRefusedException when the others are no living majority without it, or the heir has
-   *     not caught up; the same order may be given again
+   * @throws PeerRefusedException when the reachable voters are no majority without it, or the
+   *     successor has not caught up; safe to retry
    */
   public void remove(String name, String heir) {
     router.remove(this::hellos, name, heir);
@@ -280,10 +275,10 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * Makes the empty data directory the first node's of a new cluster that goes on from a backup: in
-   * another history, so that causal tokens of the old one are refused.
+   * Initialises an empty data directory as the first node of a new cluster that continues from a
+   * backup: in another history, so that causal tokens of the old one are rejected.
    *
-   * @throws StorageException when the backup is damaged, mixed or not whole, or the directory is
+   * @throws StorageException when the backup is damaged, mixed or incomplete, or the directory is
    *     not empty
    */
   public NodeIdentity restore(Path backup) throws IOException {
@@ -291,7 +286,7 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * Hands the leadership of a shard to a node.
+   * Transfers the leadership of a shard to a node.
    *
    * @param name the node's name
    * @throws PeerRefusedException when that is not possible, saying why
@@ -315,9 +310,9 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
-   * Switches a shard to a behaviour version, for good.
+   * Switches a shard to a feature version, permanently.
    *
-   * @throws PeerRefusedException when a member does not know it, or is away, saying who
+   * @throws PeerRefusedException naming a member that is unreachable or does not support it
    */
   public void switchBehaviour(String shard, int version) {
     for (PeerStatus node : hellos()) {
@@ -376,7 +371,7 @@ public final class ClusterSetup implements AutoCloseable {
         .join();
   }
 
-  /** Which placement group is where, by the catalogue's leader. */
+  /** Fetches the groups' placements from the catalogue's leader. */
   public List<ShardPlacementView> placements() {
     return ShardPlacementsMessage.of(
         OperatorCommandRouter.answer(

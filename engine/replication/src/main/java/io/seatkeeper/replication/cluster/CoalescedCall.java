@@ -17,7 +17,7 @@ final class CoalescedCall<T> {
     this.question = question;
   }
 
-  /** Completes as the question does that is asked after this call. */
+  /** Completes with the result of a call that starts no earlier than now. */
   CompletableFuture<T> ask() {
     CompletableFuture<T> answer;
     synchronized (this) {

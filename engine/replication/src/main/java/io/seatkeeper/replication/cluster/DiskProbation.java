@@ -7,7 +7,7 @@ import java.time.Duration;
  * been stable for a period that doubles with each recurrence.
  */
 final class DiskProbation {
-  /** A disk that stands still for longer does not work steadily. */
+  /** A stall of this length restarts the probation period. */
   static final long STEADY_MILLIS = 500;
 
   private static final long FIRST_NANOS = Duration.ofSeconds(10).toNanos();
@@ -16,12 +16,11 @@ final class DiskProbation {
   private long trialNanos;
   private long steadySinceNanos;
 
-  /** The disk stood still at a moment. */
   synchronized void stoodStill(long nowNanos) {
     steadySinceNanos = nowNanos;
   }
 
-  /** The node gives leaderships up for it; those of several logs at one time count once. */
+  /** Records a loss of leadership to a stall. Simultaneous losses in several logs count once. */
   synchronized void failed(long nowNanos) {
     if (isGiven(nowNanos)) {
       trialNanos = trialNanos == 0 ? FIRST_NANOS : Math.min(2 * trialNanos, LONGEST_NANOS);

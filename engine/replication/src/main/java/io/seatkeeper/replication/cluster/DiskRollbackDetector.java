@@ -29,7 +29,7 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskRollbackDetector.class);
   private static final long KEEP_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** The others are asked twice a second, and have a second to answer. */
+  /** Peers are polled twice a second, with a timeout of one second. */
   private static final long HEAR_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final DataDirectory directory;
@@ -42,7 +42,7 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
   private long keptNanos;
 
   /**
-   * @param voters the ids of those who vote in a log
+   * @param voters the ids of a log's voters
    */
   DiskRollbackDetector(
       DataDirectory directory,
@@ -58,7 +58,6 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
     this.keptNanos = time.nanos() - KEEP_NANOS;
   }
 
-  /** The check of a node with its part in every log. */
   public static DiskRollbackDetector of(
       DataDirectory directory,
       Supplier<List<Replica>> replicas,
@@ -78,15 +77,13 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
         time);
   }
 
-  /** What this node says of ages to a node that asks. */
   PeerStatus.Ages toldTo(String node) {
     return new PeerStatus.Ages(ageFor(node), known.of(node));
   }
 
   /**
-   * The age that another node may know at most. The directory grows older with the start itself,
-   * and would catch up with the later state that it has lost. So only a node that was heard since
-   * the start is told more than the age it began with.
+   * The highest age that a peer may know. Starting raises the directory's age, which could hide a
+   * rollback. So a peer gets the age at startup until it has responded once.
    */
   private long ageFor(String node) {
     synchronized (heard) {
@@ -94,12 +91,11 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
     }
   }
 
-  /** What a node was called when it was heard last, also by an earlier process; empty if never. */
+  /** A node's last known name, also from an earlier process; empty if unknown. */
   String nameOf(String node) {
     return known.nameOf(node);
   }
 
-  /** Another node has answered. */
   void heard(PeerStatus status) {
     known.heard(status.node(), status.ages().own());
     known.called(status.node(), status.name());
@@ -154,7 +150,7 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
     }
   }
 
-  /** Keeps what is known of the others for the next start: names at once, ages now and then. */
+  /** Saves the peers' data for the next start: names at once, ages periodically. */
   public void keep() {
     long now = time.nanos();
     if (now - keptNanos < KEEP_NANOS && !known.hasNewNames()) {

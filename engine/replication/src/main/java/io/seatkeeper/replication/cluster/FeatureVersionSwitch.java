@@ -38,22 +38,17 @@ final class FeatureVersionSwitch {
   private final PeerChannels peers;
   private final Supplier<PeerStatus> own;
 
-  /**
-   * A switch.
-   *
-   * @param own what this node says of itself
-   */
   FeatureVersionSwitch(PeerChannels peers, Supplier<PeerStatus> own) {
     this.peers = peers;
     this.own = own;
   }
 
   /**
-   * Asks every member now what it knows, and switches when all of them know the version.
+   * Queries every member, and switches if all of them support the version.
    *
-   * @param members of the log, those without a vote too
-   * @throws PeerRefusedException when a member is away or does not know it, or this node does not
-   *     lead
+   * @param members including non-voters
+   * @throws PeerRefusedException when a member is unreachable or lacks support, or this node does
+   *     not lead
    */
   void switchTo(Replica replica, List<PeerStatus.Peer> members, int version) {
     String group = replica.group();
@@ -76,7 +71,6 @@ final class FeatureVersionSwitch {
     }
   }
 
-  /** Says why a shard cannot be switched while a node is its member. */
   static String unknownTo(PeerStatus node, int version) {
     String what =
         node.build().equals(NodeBuildInfo.UNSAID)

@@ -8,11 +8,11 @@ final class FlushStallTimer {
   private long sinceNanos;
 
   /**
-   * A look at the log.
+   * Records one check of the log.
    *
-   * @param flushed the entry written last to the disk
-   * @param appended the entry handed last to the log
-   * @return for how long the disk has stood still; 0 where nothing waits for it
+   * @param flushed the last index on disk
+   * @param appended the last index appended
+   * @return the length of the current stall; 0 if no write is pending
    */
   long stillMillis(long flushed, long appended, long nowNanos) {
     if (flushed != flushedIndex || flushed >= appended) {

@@ -64,7 +64,7 @@ final class HungDiskDetector implements AutoCloseable {
     task.start();
   }
 
-  /** Whether the disk may carry sales. */
+  /** Whether the disk is reliable enough for this node to lead. */
   boolean isTrusted() {
     return probation.isGiven(time.nanos());
   }
@@ -134,7 +134,7 @@ final class HungDiskDetector implements AutoCloseable {
     }
   }
 
-  /** Rather one whose disk is trusted and that goes on running. */
+  /** Prefers a reachable node that has a trusted disk and is not draining. */
   private RaftPeer best(List<RaftPeer> ready) {
     return ready.stream().filter(this::isFit).findFirst().orElse(ready.getFirst());
   }

@@ -24,7 +24,7 @@ final class IndexWaiters {
   private record Waiter(long index, CompletableFuture<Void> reached) {}
 
   /**
-   * @param readers runs what waited, so that the thread that applies entries does not
+   * @param readers runs the waiters' callbacks, to keep them off the apply thread
    */
   IndexWaiters(int mostWaiters, Executor readers) {
     this.mostWaiters = mostWaiters;

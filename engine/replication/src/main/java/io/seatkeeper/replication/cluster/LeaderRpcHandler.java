@@ -38,10 +38,10 @@ final class LeaderRpcHandler {
   private final CoalescedCall<Long> confirmation = new CoalescedCall<>(this::confirm);
 
   /**
-   * Makes the calls of one shard.
+   * Creates the handler for one shard.
    *
-   * @param peers connections to the other nodes; null for a node that is alone for good
-   * @param traces who is told of commands that other nodes send
+   * @param peers connections to the other nodes; null for a standalone node
+   * @param traces continues the traces of forwarded commands
    * @param tick makes a command that changes nothing
    */
   LeaderRpcHandler(
@@ -59,7 +59,6 @@ final class LeaderRpcHandler {
     this.tick = tick;
   }
 
-  /** Who takes this shard's commands now. */
   LeaderForwarder.@Nullable Leader leader() {
     RaftPeer leader = member.get().leader();
     if (leader == null) {
@@ -83,7 +82,7 @@ final class LeaderRpcHandler {
         .thenApply(answer -> ForwardMessage.answers(answer, commands.size()));
   }
 
-  /** Has commands of another node carried out, where this one leads. */
+  /** Executes forwarded commands, if this node leads. */
   CompletableFuture<List<LeaderForwarder.Answer>> carryOut(
       List<byte[]> commands, List<String> contexts) {
     List<CompletableFuture<LeaderForwarder.Answer>> answers = new ArrayList<>(commands.size());
@@ -112,7 +111,7 @@ final class LeaderRpcHandler {
                 + ". Retry with the same idempotency key.");
   }
 
-  /** How far the log is acknowledged by word of its leader, who makes sure to be it. */
+  /** Fetches the read index from the leader, which first confirms its leadership. */
   CompletableFuture<Long> acknowledgedIndex() {
     RaftPeer leader = member.get().leader();
     if (leader == null) {
@@ -137,18 +136,17 @@ final class LeaderRpcHandler {
                 });
   }
 
-  /** How far the log is acknowledged by word of this node, after the call. */
+  /** Returns the read index after a confirmation of leadership that starts no earlier than now. */
   CompletableFuture<Long> confirmedIndex() {
     return confirmation.ask();
   }
 
   /**
-   * Has a majority take an entry. What was acknowledged before it was asked for lies before that
-   * entry, and so far followers know the log to be committed as soon as they have it.
+   * Confirms leadership by committing an entry. Everything acknowledged earlier precedes it, and
+   * followers know that much to be committed as soon as they receive it.
    *
-   * <p>The Raft library would confirm a leadership without an entry. But it takes one for confirmed
-   * that was so at the same index before: a leader that stood still for a while, and was replaced
-   * meanwhile, would show what was.
+   * <p>Ratis can confirm leadership without an entry, but reuses an earlier confirmation at the
+   * same index. A leader that was paused and replaced meanwhile would serve stale reads.
    */
   private CompletableFuture<Long> confirm() {
     return batcher

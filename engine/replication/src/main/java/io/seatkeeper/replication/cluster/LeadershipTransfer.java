@@ -40,7 +40,7 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Hands the leadership of a log over.
+   * Transfers the leadership of a log.
    *
    * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
    */
@@ -90,7 +90,7 @@ final class LeadershipTransfer {
     groups.get().forEach(this::handOver);
   }
 
-  /** Hands a log to a caught-up voter, rather to one that has been open for a while. */
+  /** Transfers a log to a caught-up voter, preferably one that has warmed up. */
   void handOver(RaftGroupMember member) {
     try {
       if (!member.isOpen() || !member.division().getInfo().isLeader()) {
@@ -150,7 +150,7 @@ final class LeadershipTransfer {
         && member.votersWith(Math.max(0, appliedIndex(member) - CAUGHT_UP_ENTRIES)).contains(peer);
   }
 
-  /** The node is open, was heard of just now, and lacks little of the log. */
+  /** Whether the node is open, reachable, not draining and nearly up to date. */
   boolean isCaughtUp(RaftGroupMember member, RaftPeer peer) throws IOException {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
     if (neighbour == null

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalShard implements Shard, ShardStateMachine.EntryFollower {
   private static final long EPOCH = 1;
 
-  /** A replica that lacks no more than this has caught up. */
+  /** The lag, in entries, up to which a replica counts as caught up. */
   public static final long LITTLE_BEHIND = 200;
 
   private final String group;
@@ -79,7 +79,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private volatile boolean caughtUp;
   private volatile long writtenIndex;
 
-  /** Says how far the log is acknowledged, by word of its leader. */
+  /** Supplies the read index, as confirmed by the leader. */
   interface LatestIndex {
     CompletableFuture<Long> confirmed();
   }
@@ -167,8 +167,8 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   /**
-   * The refusal of a request for what is taken, without an entry in the log. Only from the one node
-   * with a vote: elsewhere the state may be older than what another leader has acknowledged.
+   * Rejects a request for taken seats without a log entry. Only a sole voter may do so: elsewhere
+   * the state may be older than what another leader has acknowledged.
    */
   private @Nullable Reply whyTaken(Request request) {
     if (!applied.isOftenTaken() || !batcher.takesRequests() || !onlyVoter.getAsBoolean()) {
@@ -181,7 +181,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
             taken.index(), taken.logMillis(), taken.refusal(), false, tokenAt(taken.index()));
   }
 
-  /** What the leader lost with its office, the next one gets. */
+  /** Forwards a command that failed because this node lost leadership. */
   private CompletableFuture<Reply> again(
       LeaderForwarder others,
       byte[] command,
@@ -240,7 +240,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     return archives.damaged();
   }
 
-  /** The shard's archives on this node. */
   public ShardArchives archives() {
     return archives;
   }
@@ -293,7 +292,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     snapshots.observe(observer);
   }
 
-  /** How often somebody came to lead, as far as this node heard. */
+  /** The number of leader changes that this node has observed. */
   long leaderChanges() {
     return leaderChanges.get();
   }
@@ -379,10 +378,10 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   /**
-   * Ties the shard to its log.
+   * Connects the shard to its log.
    *
-   * @param source says how far the log is acknowledged; null where this node is alone for good
-   * @param teller tells followers that the entry at an index is committed
+   * @param source null for a standalone node
+   * @param teller notifies followers that an index is committed
    * @param alone whether this node has the log's only vote
    */
   void join(@Nullable LatestIndex source, LongConsumer teller, BooleanSupplier alone) {
@@ -396,7 +395,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     time.estimate(logMillis);
   }
 
-  /** How the shard's time goes on here. */
   ShardTime time() {
     return time;
   }
@@ -408,8 +406,9 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   /**
-   * It leads, or follows a leader and lacks little. After a start it must have lacked nothing once:
-   * a log may be as short as what is little, and its first entries say who may ask.
+   * Whether it leads, or follows a leader with little lag. After a start the lag must have been
+   * zero once: the whole log may be shorter than the tolerance, and its first entries hold the API
+   * keys.
    */
   private boolean isReady() {
     if (closed || health.isBroken()) {

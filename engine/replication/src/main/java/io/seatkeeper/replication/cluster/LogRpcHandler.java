@@ -120,7 +120,7 @@ record LogRpcHandler(
         .thenApply(index -> new PeerWriter().number(index).toBytes());
   }
 
-  /** The replica that a message is about which begins with a group's name. */
+  /** The replica that the request's first field names. */
   private Replica replicaOf(byte[] request) {
     return replica(new PeerReader(request).text());
   }

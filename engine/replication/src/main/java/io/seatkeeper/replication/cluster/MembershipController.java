@@ -54,7 +54,7 @@ final class MembershipController implements AutoCloseable {
   private final ScheduledTask task;
 
   /**
-   * @param names what a node with an id was called when it was heard last; empty if never
+   * @param names the last known name for a node's id; empty if unknown
    */
   MembershipController(
       RaftNode node,
@@ -85,8 +85,8 @@ final class MembershipController implements AutoCloseable {
   }
 
   /**
-   * Takes a node into a log that this node leads, or learns its new address. It votes at once when
-   * fewer vote than may, otherwise it follows.
+   * Adds a node to a log that this node leads, or updates its address. It becomes a voter at once
+   * if the log has too few, and otherwise a non-voter.
    *
    * @throws PeerRefusedException when this node does not lead the log, or the change did not happen
    */
@@ -112,13 +112,13 @@ final class MembershipController implements AutoCloseable {
     }
   }
 
-  /** Does something that is decided for the members as they are: none is taken in meanwhile. */
+  /** Runs work during which the membership must not change. */
   synchronized void alone(Runnable work) {
     work.run();
   }
 
   /**
-   * Hands the leadership of a log over.
+   * Transfers the leadership of a log.
    *
    * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
    */
@@ -166,10 +166,7 @@ final class MembershipController implements AutoCloseable {
     throw new PeerRefusedException("There is no log " + group + ". See 'admin shards'.");
   }
 
-  /**
-   * Has the members know where the others are now; whether that was to be done. Who has moved keeps
-   * its vote meanwhile.
-   */
+  /** Updates the members' addresses; returns whether any had changed. Voters keep their votes. */
   private synchronized boolean locate(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
     boolean moved = members.locate(node.self());
@@ -196,7 +193,7 @@ final class MembershipController implements AutoCloseable {
     }
   }
 
-  /** Gives a log other members than those it was decided for. */
+  /** Changes a log's members, unless they have changed since the decision. */
   void change(RaftGroupMember member, RaftMembers members, String what) throws IOException {
     change(member, members, 0, what);
   }
@@ -251,8 +248,8 @@ final class MembershipController implements AutoCloseable {
   }
 
   /**
-   * Gives a follower the vote where one is missing. Whoever stands in a lost voter's place gets
-   * that one's vote at once: until then the next loss may be one too many.
+   * Promotes a non-voter if a voter is missing. A node that replaces a lost voter is promoted at
+   * once, because another failure could cost the majority.
    */
   private synchronized void repair(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
@@ -318,12 +315,12 @@ final class MembershipController implements AutoCloseable {
   }
 
   /**
-   * Gives a follower the vote, in two changes.
+   * Promotes a non-voter, in two membership changes.
    *
-   * <p>While a change is under way the Raft library makes nobody leader who finds a member among
-   * the voters of one list and the listeners of the other: a leader lost in the middle of such a
-   * change would be the last. So the follower is let go before it is given the vote, and a lost
-   * voter is let go instead of being made a follower. Who finds itself let go asks to be taken in.
+   * <p>During a change, Ratis elects no node that sees a member as a voter in one configuration and
+   * a listener in the other, so losing the leader then would be permanent. Therefore the non-voter
+   * is first removed, and a lost voter is removed instead of demoted. A removed node asks to be
+   * added again.
    */
   private synchronized void promote(
       RaftGroupMember member, RaftPeer follower, @Nullable RaftPeer lost, String why)
@@ -343,9 +340,9 @@ final class MembershipController implements AutoCloseable {
   }
 
   /**
-   * Lets a member go for good, and gives its vote to a follower that has caught up.
+   * Removes a member permanently, and gives its vote to a caught-up non-voter.
    *
-   * @param heir who must get the vote; null for anybody, or nobody where there is none
+   * @param heir the node that must get the vote; null for any, if there is one
    */
   synchronized void letGo(RaftGroupMember member, RaftPeer leaving, @Nullable RaftPeer heir)
       throws IOException {

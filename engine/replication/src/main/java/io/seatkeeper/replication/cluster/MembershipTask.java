@@ -56,7 +56,7 @@ final class MembershipTask {
     this.nextAskNanos = time.nanos();
   }
 
-  /** Whether every log that sells has this node as a member, at its address. */
+  /** Whether every sales log has this node as a member, at its address. */
   boolean isMember() {
     return replicas.get().stream().filter(Replica::isServed).allMatch(this::isMemberOf);
   }
@@ -76,7 +76,7 @@ final class MembershipTask {
                     && peer.address().equals(cluster.address()));
   }
 
-  /** Whether somebody who leads a log does not have this node among its members. */
+  /** Whether the log's leader does not list this node as a member. */
   private boolean isDenied(String group) {
     for (Neighbour neighbour : peerMonitor.all()) {
       for (PeerStatus.Log log : neighbour.hello().groups()) {
@@ -107,8 +107,8 @@ final class MembershipTask {
   }
 
   /**
-   * Asks the leaders of the logs that this node is no member of, one after the other. Also while it
-   * runs: a repair lets go of whom it does not hear.
+   * Requests membership of the logs that lack this node, one at a time. Also needed after startup,
+   * because a repair removes unreachable members.
    */
   synchronized void ask() {
     if (!asked.isDone() || time.nanos() - nextAskNanos < 0) {
@@ -153,7 +153,7 @@ final class MembershipTask {
             });
   }
 
-  /** What a start waits for. */
+  /** Describes what the startup is waiting for. */
   String whatIsMissing() {
     List<String> missing = new ArrayList<>();
     for (Replica replica : replicas.get()) {

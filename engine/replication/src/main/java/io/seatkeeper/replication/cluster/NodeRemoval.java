@@ -31,7 +31,7 @@ final class NodeRemoval {
   private final PeerChannels peers;
 
   /**
-   * @param names what a node with an id is called, or was when it was heard last; this one too
+   * @param names the last known name for a node's id, including this node's
    */
   NodeRemoval(
       Replica catalogue,
@@ -47,11 +47,11 @@ final class NodeRemoval {
   }
 
   /**
-   * Carries out an order, or only says whether that is possible.
+   * Executes a removal request, or only validates it in a dry run.
    *
    * @return the id of the node; empty where the log has no such member
-   * @throws PeerRefusedException when the log's other voters would be no living majority, or this
-   *     node does not lead it
+   * @throws PeerRefusedException when no majority of the other voters is reachable, or this node
+   *     does not lead the log
    */
   byte[] carryOut(RaftGroupMember member, PeerReader order) {
     String node = order.text();
@@ -104,7 +104,7 @@ final class NodeRemoval {
     }
   }
 
-  /** The others must be able to go on without the node, and without anybody who is away now. */
+  /** A majority of the remaining voters must be reachable. */
   private void requireMajority(RaftGroupMember member, RaftMembers members, RaftPeer leaving) {
     List<RaftPeer> others =
         members.voters().stream().filter(voter -> !voter.getId().equals(leaving.getId())).toList();
@@ -146,7 +146,7 @@ final class NodeRemoval {
   }
 
   /**
-   * Keeps a removed node from being taken in again. Once it is out of every log it is told to end.
+   * Keeps a removed node from rejoining. Once it has left every log, it is told to stop.
    *
    * @throws PeerRefusedException when it was removed
    */

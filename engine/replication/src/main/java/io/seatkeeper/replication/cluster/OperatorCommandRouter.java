@@ -25,7 +25,6 @@ record OperatorCommandRouter(Way way, TimeSource time) {
   private static final long LEADER_NANOS = 10_000_000_000L;
   private static final long PAUSE_NANOS = 200_000_000;
 
-  /** Asks a node. */
   @FunctionalInterface
   interface Way {
     CompletableFuture<byte[]> ask(
@@ -33,9 +32,9 @@ record OperatorCommandRouter(Way way, TimeSource time) {
   }
 
   /**
-   * Hands the leadership of a shard to a node.
+   * Transfers the leadership of a shard to a node.
    *
-   * @param nodes who answers
+   * @param nodes the reachable nodes
    * @param name the node's name
    * @throws PeerRefusedException when that is not possible, saying why
    */
@@ -56,7 +55,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
             + " now. Check 'admin shards' and try again.");
   }
 
-  /** Has the leader of a log execute a step of the planner. */
+  /** Asks the leader of a log to execute a step of the planner. */
   void execute(Supplier<List<PeerStatus>> look, PlacementStep step) {
     PeerWriter request = new PeerWriter().text(step.log());
     switch (step) {
@@ -68,9 +67,9 @@ record OperatorCommandRouter(Way way, TimeSource time) {
   }
 
   /**
-   * Has a node hand its leaderships over and be ready for nothing new, or take work again.
+   * Starts or ends draining: the node transfers its leaderships and reports not ready.
    *
-   * @throws PeerRefusedException when no such node answers
+   * @throws PeerRefusedException when no such node responds
    */
   void drain(List<PeerStatus> nodes, String name, boolean draining) {
     byte[] request = new PeerWriter().yes(draining).toBytes();
@@ -78,9 +77,9 @@ record OperatorCommandRouter(Way way, TimeSource time) {
   }
 
   /**
-   * Removes a node for good: from every log, the catalogue last.
+   * Removes a node permanently: from every log, the catalogue last.
    *
-   * @param look says who answers now
+   * @param look supplies the reachable nodes
    * @param name the node's name or id
    * @param heir the name of the node that must get its votes; empty for any that has caught up
    * @throws PeerRefusedException when that is not possible, saying why
@@ -126,7 +125,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
         .text();
   }
 
-  /** Who leads a log; waits for that, as a leadership may just be handed over. */
+  /** Waits for a log's leader, because a transfer may be in progress. */
   private PeerStatus leader(Supplier<List<PeerStatus>> look, String log) {
     long began = time.nanos();
     while (time.nanos() - began < LEADER_NANOS) {
@@ -149,7 +148,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
     throw new PeerRefusedException("No node named " + name + " responds. See 'admin members'.");
   }
 
-  /** What a node answers, or why it does not. */
+  /** Waits for a response, and unwraps a peer's failure. */
   static byte[] answer(CompletableFuture<byte[]> call) {
     try {
       return call.join();

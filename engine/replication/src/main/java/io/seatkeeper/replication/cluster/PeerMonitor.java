@@ -37,13 +37,12 @@ final class PeerMonitor implements AutoCloseable {
   private final ScheduledTask task;
 
   /**
-   * What was heard of a node last.
+   * The latest status received from a peer.
    *
-   * @param hello what it said
    * @param clockOffsetMillis how far its wall clock is ahead of this node's
-   * @param roundTripMillis how long asking took, which bounds the error of the offset
-   * @param heardNanos when, by this process' monotonic clock
-   * @param fresh began when it was heard
+   * @param roundTripMillis bounds the error of the offset
+   * @param heardNanos the time of receipt, on this process's monotonic clock
+   * @param fresh started on receipt
    */
   record Neighbour(
       PeerStatus hello,
@@ -55,32 +54,26 @@ final class PeerMonitor implements AutoCloseable {
       return fresh.isValid();
     }
 
-    /** Its wall clock: read somewhere between the question and the answer. */
+    /** Its wall clock, read at some point between request and response. */
     VoterClocks.Heard clock() {
       return new VoterClocks.Heard(
           hello.wallMillis() + roundTripMillis / 2, heardNanos, (roundTripMillis + 1) / 2);
     }
   }
 
-  /** Gets every answer. */
   @FunctionalInterface
   interface Listener {
     /**
-     * A node has answered.
+     * Called for every status response.
      *
-     * @param askedNanos when it was asked, by this process' monotonic clock: what it says is not
-     *     older
-     * @param sinceAsked began when it was asked
-     * @param again whether it had been silent until then
+     * @param askedNanos the time of the request, on this process's monotonic clock; the status is
+     *     no older
+     * @param sinceAsked started at the request
+     * @param again whether the node had been unreachable
      */
     void heard(PeerStatus hello, long askedNanos, PeerLivenessWindow sinceAsked, boolean again);
   }
 
-  /**
-   * @param self who asks
-   * @param addresses whom to ask
-   * @param heard gets every answer
-   */
   PeerMonitor(
       PeerChannels peers,
       PeerStatusRequest self,
@@ -99,12 +92,12 @@ final class PeerMonitor implements AutoCloseable {
     task.startNow();
   }
 
-  /** Everyone ever heard of, by what was heard last. */
+  /** The latest status of every peer that has ever responded. */
   List<Neighbour> all() {
     return List.copyOf(byAddress.values());
   }
 
-  /** What was heard last of a node by its id, wherever it was then. */
+  /** A node's latest status, from any address; null if it has never responded. */
   @Nullable Neighbour byId(String node) {
     return byAddress.values().stream()
         .filter(neighbour -> neighbour.hello().node().equals(node))
@@ -112,7 +105,7 @@ final class PeerMonitor implements AutoCloseable {
         .orElse(null);
   }
 
-  /** Why nothing was heard from an address when it was asked last, in words without a stop. */
+  /** The reason why the last poll of an address failed, without a final full stop. */
   String whySilent(String address) {
     return failures.getOrDefault(address, "The node at " + address + " has not responded yet");
   }
@@ -168,7 +161,7 @@ final class PeerMonitor implements AutoCloseable {
     heard.heard(hello, askedNanos, sinceAsked, again);
   }
 
-  /** A node that has moved is not one more that is silent. */
+  /** Otherwise a node that has moved would also appear as an unreachable one. */
   private void forgetWhereItWas(PeerStatus hello) {
     byAddress
         .values()

@@ -49,7 +49,7 @@ public record PeerStatus(
     Ages ages,
     long openMillis,
     @Nullable Profile profile) {
-  /** What stands for the time of a node that does not say it: it is not waited for. */
+  /** The uptime assumed for builds that do not report it, so that they count as warmed up. */
   static final long OPEN_UNSAID = Long.MAX_VALUE;
 
   /** A node that has been open for less is still slow, because its code is being compiled. */
@@ -60,7 +60,7 @@ public record PeerStatus(
     groups = List.copyOf(groups);
   }
 
-  /** A node that says nothing of its disk, and not since when it is open. */
+  /** The status of a build that reports neither disk health nor uptime. */
   public PeerStatus(
       String node,
       String cluster,
@@ -122,27 +122,26 @@ public record PeerStatus(
   }
 
   /**
-   * How old data directories are, see {@link io.seatkeeper.replication.storage.DataDirectory#age}.
+   * Ages of data directories; see {@link io.seatkeeper.replication.storage.DataDirectory#age}.
    *
    * @param own the node's own
-   * @param askers the asker's when the node heard of it last; 0 for never
+   * @param askers the caller's, as the node last knew it; 0 if unknown
    */
   public record Ages(long own, long askers) {
     static final Ages UNSAID = new Ages(0, 0);
   }
 
   /**
-   * How one log is on a node.
+   * The status of one log on a node.
    *
    * @param group its name
-   * @param role leader, follower, candidate or listener, in small letters
-   * @param term the term the node is in
+   * @param role leader, follower, candidate or listener, in lower case
    * @param appliedIndex the entry applied last
    * @param stateHash of the state after it: nodes at the same entry have the same
    * @param logMillis the log's elapsed time as the node has it
    * @param leader the leader's id as the node knows it; empty for none
    * @param peers the members as the node knows them
-   * @param behaviour the behaviour version of the state; 0 where the node does not say
+   * @param behaviour the state's feature version; 0 if not reported
    */
   public record Log(
       String group,
@@ -158,7 +157,6 @@ public record PeerStatus(
       peers = List.copyOf(peers);
     }
 
-    /** Whether the node leads. */
     public boolean leads() {
       return role.equals("leader");
     }
@@ -173,14 +171,14 @@ public record PeerStatus(
    *
    * @param node the other node's name
    * @param offsetMillis how far its clock is ahead
-   * @param errorMillis how wrong that may be, either way
+   * @param errorMillis the maximum error, in either direction
    */
   public record Clock(String node, long offsetMillis, long errorMillis) {}
 
-  /** A member of a log: its id, its address, whether it votes. */
+  /** A member of a log. */
   public record Peer(String id, String address, boolean voter) {}
 
-  /** Whether the node's logs tell the same history as those of a node with an identity. */
+  /** Whether the node has the same cluster and incarnation as an identity. */
   boolean isOf(NodeIdentity identity) {
     return cluster.equals(identity.cluster().toString()) && incarnation == identity.incarnation();
   }
@@ -233,8 +231,8 @@ public record PeerStatus(
   }
 
   /**
-   * Reads a message. Builds from before behaviour versions were told end it with the logs; what a
-   * newer build says after what is known here is not read.
+   * Decodes a status. Builds from before feature versions end it after the logs; fields that newer
+   * builds append are ignored.
    */
   public static PeerStatus of(byte[] message) {
     PeerReader reader = new PeerReader(message);

@@ -24,9 +24,9 @@ public record PeerStatusRequest(String cluster, String node, String address) {
   }
 
   /**
-   * Reads a question; null where it does not say who asks, as commands and older builds do.
+   * Decodes a request; null if it has no sender, as from the command line and older builds.
    *
-   * @throws PeerRefusedException when it says so in a way that cannot be read
+   * @throws PeerRefusedException when the sender is malformed
    */
   static @Nullable PeerStatusRequest of(byte[] question) {
     PeerReader reader = new PeerReader(question);

@@ -31,7 +31,7 @@ public final class ProgressWatchdog implements AutoCloseable {
   private final NodeHealth health;
   private final ScheduledTask task;
 
-  /** A log with its four ways to stand still. */
+  /** A log with a counter for each of the four kinds of stall. */
   private record Watched(
       Replica replica,
       StallCounter applying,
@@ -40,21 +40,17 @@ public final class ProgressWatchdog implements AutoCloseable {
       StallCounter electing) {}
 
   /**
-   * How a log is at one look.
+   * A log's indexes at one check.
    *
-   * @param applied the index applied last
-   * @param committed the index that may be applied
-   * @param flushed the index written last to this node's disk
-   * @param appended the index handed last to this node's log
-   * @param leaders what the leader said lately it has applied; -1 where this node leads or hears
-   *     none
+   * @param leaders the applied index that the leader recently reported; -1 if this node leads or
+   *     has no such report
    */
   record Look(long applied, long committed, long flushed, long appended, long leaders) {}
 
   /**
-   * A watch over some logs.
+   * Creates a watchdog.
    *
-   * @param member whether they are this node's to follow: before it was let in, nobody sends any
+   * @param member whether this node has been added to the logs; until then it receives no entries
    */
   public ProgressWatchdog(
       Supplier<List<Replica>> replicas,

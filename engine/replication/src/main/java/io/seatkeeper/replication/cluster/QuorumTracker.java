@@ -23,7 +23,7 @@ final class QuorumTracker {
   private final UnaryOperator<String> names;
 
   /**
-   * @param names what a node with an id was called when it was heard last; empty if never
+   * @param names the last known name for a node's id; empty if unknown
    */
   QuorumTracker(
       NodeIdentity identity,
@@ -38,7 +38,7 @@ final class QuorumTracker {
     this.names = names;
   }
 
-  /** Every log that has begun somewhere, as far as this node has heard. */
+  /** Every log that has begun somewhere, as far as this node knows. */
   List<QuorumStatus> all() {
     List<QuorumStatus> all = new ArrayList<>();
     for (Replica replica : replicas.get()) {

@@ -69,17 +69,16 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return group;
   }
 
-  /** What the library calls this node's part in the group. */
+  /** Ratis's id for this node in the group. */
   public String libraryName() {
     return RaftGroupMemberId.valueOf(node.server().getId(), groupId).toString();
   }
 
-  /** The library's part for the group. */
   public RaftServer.Division division() throws IOException {
     return node.server().getDivision(groupId);
   }
 
-  /** How often this node has asked others for their votes. */
+  /** The number of vote requests that this node has sent. */
   long votesAskedFor() {
     return node.votesAskedFor(group);
   }
@@ -101,7 +100,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /**
-   * Refuses what only the log's leader can do.
+   * Guards operations that only the leader can do.
    *
    * @throws PeerRefusedException when this node does not lead it
    */
@@ -117,9 +116,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return division().getRaftLog().getFlushIndex();
   }
 
-  /**
-   * Waits until the disk has all that this node's log has taken, and nothing has come for a moment.
-   */
+  /** Waits until the log is fully flushed and has been idle for a moment. */
   void awaitRest() throws IOException {
     RaftLog log = division().getRaftLog();
     long next = log.getNextIndex();
@@ -164,12 +161,11 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     }
   }
 
-  /** The members as the log has them now. */
   public RaftConfiguration members() throws IOException {
     return division().getRaftConf();
   }
 
-  /** The same, as nodes tell each other; none where the log is not open. */
+  /** The members, in the form of status messages; empty if the log is not open. */
   public List<PeerStatus.Peer> peers() {
     List<PeerStatus.Peer> known = new ArrayList<>();
     try {
@@ -208,7 +204,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     }
   }
 
-  /** How long each other member has not answered the log's messages, where this node leads. */
+  /** The time since each other member's last Raft response; empty unless this node leads. */
   Map<RaftPeerId, Long> silentMillis() throws IOException {
     Map<RaftPeerId, Long> silent = new HashMap<>();
     DivisionInfo info = division().getInfo();
@@ -221,7 +217,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return silent;
   }
 
-  /** Whether a node answers the log's messages, where this node leads. */
+  /** Whether a node responds to Raft messages; false unless this node leads. */
   boolean isAnsweredBy(String node) {
     try {
       long silent = silentMillis().getOrDefault(RaftPeerId.valueOf(node), Long.MAX_VALUE);
@@ -251,12 +247,11 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return having;
   }
 
-  /** Has this node leave the lead to others as long as somebody leads. */
+  /** Sets whether this node avoids elections for as long as another node leads. */
   void letOthersLead(boolean let) {
     othersLead = let;
   }
 
-  /** Whether this node leaves the lead to others as long as somebody leads. */
   public boolean letsOthersLead() {
     return othersLead;
   }
@@ -269,14 +264,14 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return (isNonVoter() ? RaftPeerRole.LISTENER : role).name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether this node has a vote here by the log, after a change that is under way. */
+  /** Whether this node is a voter; during a membership change, in the new configuration. */
   public boolean votes() throws IOException {
     return members().getCurrentPeers().stream().anyMatch(this::isSelf);
   }
 
   /**
-   * Whether this node's vote has come to stay, as far as it has heard. Until a change of members is
-   * decided the voters before it count, too: whoever loses one more of them may lose the majority.
+   * Whether this node knows its vote to be committed. Until a membership change is committed, the
+   * old voters count too, and losing another of them may cost the majority.
    */
   public boolean votesForGood() {
     try {
@@ -301,7 +296,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return !members().getCurrentPeers().isEmpty() && !votes();
   }
 
-  /** Has this node ask to be elected where it misses a leader, or not. */
+  /** Resumes or pauses this node's elections. */
   public void mayBeElected(boolean may) throws IOException {
     RaftPeerId self = node.server().getId();
     node.server()
@@ -314,10 +309,9 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /**
-   * Has the library begin the election that it did not begin while this node was not to be elected:
-   * it would wait for another node's for ever. Asked for its vote in a new term, it becomes a
-   * follower again, and soon misses its leader. The asker's log is said to be empty, so it gets no
-   * vote.
+   * Restarts the election timer after elections were paused, or Ratis would wait for another
+   * candidate indefinitely. A synthetic vote request in a new term makes this node a follower
+   * again. It claims an empty log, so it gets no vote.
    */
   public void missLeaderAgain() throws IOException {
     DivisionInfo info = division().getInfo();
@@ -334,7 +328,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     }
   }
 
-  /** The head of a message to this node in another one's name. */
+  /** The header of a synthetic request to this node from another one. */
   public RaftRpcRequestProto toItself(RaftPeerId from) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(from.toByteString())
@@ -386,15 +380,15 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     }
   }
 
-  /** Tells followers that an entry is committed, where this node leads and no other follows. */
+  /** Notifies followers of a commit that no later entry will announce. Only on the leader. */
   void tellCommitted(long index) {
     node.tellCommitted(groupId, index);
   }
 
   /**
-   * Gives the group other members, where this node leads.
+   * Changes the group's members. Only on the leader.
    *
-   * @param decidedFor the members it was decided for: refused when there are others by now
+   * @param decidedFor the expected current members; the change is rejected if they differ
    */
   CompletableFuture<RaftClientReply> change(
       RaftConfiguration decidedFor, Collection<RaftPeer> voters, Collection<RaftPeer> listeners)
@@ -444,7 +438,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return taken;
   }
 
-  /** A leader that loses its office has handed entries on whose fate nobody knows. */
+  /** After a loss of leadership, the outcome of submitted entries is unknown. */
   private static Fate fateOf(RaftClientReply reply, Throwable failure) {
     if (failure == null && reply.isSuccess()) {
       return Fate.APPLIED;

@@ -45,7 +45,7 @@ record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<Raf
     return all;
   }
 
-  /** Tells the others where a member is; whether they were told otherwise until now. */
+  /** Updates a member's address; returns whether it changed. */
   boolean locate(RaftPeer peer) {
     RaftPeer known = find(peer.getId());
     if (known == null || known.getAddress().equals(peer.getAddress())) {
@@ -56,16 +56,16 @@ record RaftMembers(RaftConfiguration decidedFor, List<RaftPeer> voters, List<Raf
     return true;
   }
 
-  /** Whether the last change of addresses broke off before its second half. */
+  /** Whether the last address change was interrupted before its second step. */
   boolean isHalfMoved() {
     return voters.stream().anyMatch(peer -> peer.getPriority() != 0);
   }
 
   /**
-   * The same with one priority for all, so that nobody is preferred.
+   * Returns a copy in which all members have the same priority.
    *
-   * <p>The Raft library does not see that an address is another, but that a priority is: addresses
-   * change together with it, and a second change sets it back.
+   * <p>Ratis ignores a change of address, but not one of priority. So both change together, and a
+   * second change resets the priority.
    */
   RaftMembers ranked(int priority) {
     return new RaftMembers(decidedFor, ranked(voters, priority), ranked(listeners, priority));

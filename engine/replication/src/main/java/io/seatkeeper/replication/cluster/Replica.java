@@ -81,8 +81,8 @@ public final class Replica implements ShardStateMachine.Restorer {
   /**
    * Loads the newest snapshot.
    *
-   * @param peers connections to the other nodes; null for a node that is alone for good
-   * @param traces who is told of commands that other nodes send
+   * @param peers connections to the other nodes; null for a standalone node
+   * @param traces continues the traces of forwarded commands
    */
   public Replica(
       RaftGroupDirectory directory,
@@ -193,17 +193,15 @@ public final class Replica implements ShardStateMachine.Restorer {
     return group;
   }
 
-  /** What the node keeps of the log. */
   public RaftGroupDirectory directory() {
     return directory;
   }
 
-  /** Has the log keep what is not copied yet, as long as the disk has room. */
+  /** Retains entries that are not backed up yet, as long as the disk has space. */
   public void keepLogFor(LongSupplier copiedIndex) {
     snapshots.keepLogFor(new LogRetentionHold(copiedIndex, directory.log(), time));
   }
 
-  /** Whether it is a sales log. */
   public boolean sells() {
     return !group.equals(NodeIdentity.PEOPLE);
   }
@@ -227,15 +225,15 @@ public final class Replica implements ShardStateMachine.Restorer {
     return founding || member().isOpen();
   }
 
-  /** Has a snapshot taken after the next entry. */
+  /** Requests a snapshot after the next entry. */
   public void requestSnapshot() {
     snapshots.request();
   }
 
   /**
-   * Deletes what a snapshot left behind that did not come to its end.
+   * Deletes the remains of an interrupted snapshot download.
    *
-   * @return false while one is on its way, which may be an old one
+   * @return false while a snapshot, possibly an old one, is being installed
    */
   public boolean dropUnfinishedSnapshot() throws IOException {
     if (isReplacing()) {
@@ -246,8 +244,8 @@ public final class Replica implements ShardStateMachine.Restorer {
   }
 
   /**
-   * Whether the disk has nothing that is older than an entry: no log and no snapshot. The library's
-   * word for where the log begins is not enough: it deletes the files later.
+   * Whether the disk has no log entry or snapshot older than an index. Ratis's start index is not
+   * enough, because it deletes the files later.
    */
   public boolean isCleanFrom(long index) throws IOException {
     SnapshotId oldest = snapshots.store().oldest();
@@ -258,7 +256,6 @@ public final class Replica implements ShardStateMachine.Restorer {
             && LogVerifier.oldestFile(directory.log()) >= index);
   }
 
-  /** How the log is here. */
   public ReplicaStatus status() throws IOException {
     RaftServer.Division division = member().division();
     DivisionInfo info = division.getInfo();
@@ -300,7 +297,9 @@ public final class Replica implements ShardStateMachine.Restorer {
     return transfer;
   }
 
-  /** When the newest snapshot became durable here, by this machine's clock; empty for none. */
+  /**
+   * The time at which the newest snapshot became durable, by this machine's clock; empty for none.
+   */
   OptionalLong snapshotWallMillis() {
     SnapshotId newest = snapshots.store().newest();
     try {
@@ -321,7 +320,7 @@ public final class Replica implements ShardStateMachine.Restorer {
     return Objects.requireNonNull(member);
   }
 
-  /** Promises what is both applied and on this node's disk. */
+  /** Advances the durable marker to the last entry that is both applied and on disk. */
   public void promise() throws IOException {
     if (!isBegun()) {
       return;
@@ -333,8 +332,8 @@ public final class Replica implements ShardStateMachine.Restorer {
   }
 
   /**
-   * Has a snapshot taken of everything acknowledged before this call, where this node leads, and
-   * waits until it is durable.
+   * Takes a snapshot of everything acknowledged before this call, and waits until it is durable.
+   * Only on the leader.
    */
   SnapshotId snapshotNow() throws IOException, InterruptedException {
     shard.archives().copying();
@@ -383,10 +382,9 @@ public final class Replica implements ShardStateMachine.Restorer {
   }
 
   /**
-   * The library takes no entries until a leader offers its snapshot once more, which it does
-   * several times a second. A lost leader does not, nor does the next one if it has the entries:
-   * without this node's disk nobody could acknowledge anything. So this node makes the offer
-   * itself.
+   * Ratis accepts no entries until the leader repeats its snapshot offer, normally several times a
+   * second. A lost leader does not, nor does a successor that has the entries, and commits that
+   * need this node would stall. So this node repeats the offer itself.
    */
   @Override
   public void awaitUse(TermIndex firstInLeadersLog, CountDownLatch isUsed) {
@@ -401,15 +399,15 @@ public final class Replica implements ShardStateMachine.Restorer {
     }
   }
 
-  /** Whether the state is being fetched from elsewhere, or replaced by what was. */
+  /** Whether a snapshot is being downloaded or installed. */
   boolean isReplacing() {
     return replacing || stateMachine.getLifeCycleState() != LifeCycle.State.RUNNING;
   }
 
   /**
-   * Whether a snapshot shows nothing that is not here. Who is taken in again is offered one in any
-   * case, and may have the entries in its log without knowing yet that they are acknowledged: to
-   * put a snapshot in their place would cut the log behind them.
+   * Whether this node already has everything in a snapshot. A re-added member is always offered
+   * one, and may have the entries without knowing that they are committed. Installing it would then
+   * discard the entries after it.
    */
   private boolean isHere(SnapshotId snapshot) {
     try {
@@ -468,14 +466,13 @@ public final class Replica implements ShardStateMachine.Restorer {
     batcher.close();
   }
 
-  /** Writes a snapshot of the state as it is now. */
   public void writeSnapshot() {
     if (isBegun()) {
       snapshots.writeNow(applied);
     }
   }
 
-  /** Ends what works for the log; the log itself is closed after it. */
+  /** Stops the replica's threads; call it before closing the log. */
   public void stop() {
     shard.archives().close();
     shard.close();

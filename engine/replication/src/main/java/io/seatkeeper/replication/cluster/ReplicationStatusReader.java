@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads this node's replication status in each shard; takes no lock of a shard. */
 public final class ReplicationStatusReader {
-  /** A leader has its followers answer a heartbeat several times in that time. */
+  /** Spans several heartbeats. */
   private static final long REACHABLE_MILLIS = 2 * RaftSettings.UNHEARD_MILLIS;
 
   private final Supplier<List<Replica>> replicas;
@@ -91,10 +91,10 @@ public final class ReplicationStatusReader {
   }
 
   /**
-   * Followers by what they are called. While a lost node is replaced by one of its name, both
-   * follow: who answered last has the name, the other one goes by its id.
+   * Followers by name. While a lost node and its replacement share a name, the one that responded
+   * last has it, and the other is listed by its id.
    *
-   * @param silentMillis how long ago each follower answered
+   * @param silentMillis how long ago each follower responded
    */
   static Map<String, RaftPeerId> named(
       Map<RaftPeerId, Long> silentMillis, UnaryOperator<String> names) {

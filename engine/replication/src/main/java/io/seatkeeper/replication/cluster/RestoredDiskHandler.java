@@ -29,7 +29,7 @@ public final class RestoredDiskHandler {
 
   private RestoredDiskHandler() {}
 
-  /** Before a node votes: a copy that was made earlier does not know of it. */
+  /** A step before each vote, which makes earlier copies of the directory detectable as stale. */
   public static VoteSendPreconditions.Step outdating(DataDirectory directory) {
     NodeIdentity identity = directory.identity();
     return log -> {
@@ -72,7 +72,7 @@ public final class RestoredDiskHandler {
     return anew;
   }
 
-  /** Waits until somebody leads the cluster, which takes a majority of the others. */
+  /** Waits until the cluster has a leader, which takes a majority of the other nodes. */
   private static void awaitSale(NodeConfig config, NodeIdentity identity) {
     long nextWordNanos = config.time().nanos();
     try (ClusterSetup cluster = new ClusterSetup(config)) {

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Encodes the shards of placement groups for another node. */
 final class ShardPlacementsMessage {
-  /** What one message holds: far below the largest answer. */
+  /** Keeps the message far below the maximum response size. */
   private static final int MOST = 50_000;
 
   private ShardPlacementsMessage() {}

@@ -20,17 +20,16 @@ final class ShardTime {
   private volatile PeerLivenessWindow fresh = PeerLivenessWindow.EXPIRED;
   private volatile @Nullable Heard led;
 
-  /** What a leader said between two moments of this process' monotonic clock. */
+  /** A leader's report, with the request and response times on this process's monotonic clock. */
   private record Heard(long logMillis, long appliedIndex, long askedNanos, long heardNanos) {
-    /** The leader's time now at least, while it leads. */
+    /** A lower bound of the leader's time, for as long as it leads. */
     long leastLogMillisAt(long nowNanos) {
       return logMillis + (nowNanos - heardNanos) / 1_000_000;
     }
 
     /**
-     * The leader's time now at most: it was read after it was asked for, and is a part of a
-     * millisecond more than it says. Never less than the leader's, however long the answer took: a
-     * deadline reckoned from it would come too early.
+     * An upper bound of the leader's time, which was read after the request and rounded down. An
+     * underestimate would make deadlines expire early.
      */
     long logMillisAt(long nowNanos) {
       return logMillis + 1 + (nowNanos - askedNanos) / 1_000_000;
@@ -44,7 +43,7 @@ final class ShardTime {
     this.time = time;
   }
 
-  /** The time now; rather too much than too little where this node does not lead. */
+  /** The current time; errs high on a follower. */
   long logMillis() {
     if (batcher.isLeading()) {
       return ownLogMillis();
@@ -56,7 +55,7 @@ final class ShardTime {
     return Math.max(last == null ? 0 : last.logMillisAt(time.nanos()), applied.logMillis());
   }
 
-  /** The same, rather too little than too much. */
+  /** The current time; errs low on a follower. */
   long leastLogMillis() {
     Heard last = heard;
     return batcher.isLeading()
@@ -71,10 +70,10 @@ final class ShardTime {
   }
 
   /**
-   * How the log is at its leader, heard now and then on a node that does not lead.
+   * Records the leader's periodic report on a follower.
    *
-   * @param askedNanos when the leader was asked, by this process' monotonic clock
-   * @param valid for how long the answer counts as recent
+   * @param askedNanos the time of the request, on this process's monotonic clock
+   * @param valid for how long the response counts as recent
    */
   void heard(long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
     heard = new Heard(logMillis, appliedIndex, askedNanos, time.nanos());
@@ -89,7 +88,7 @@ final class ShardTime {
     }
   }
 
-  /** This node is about to lead no more, if it does. */
+  /** Call this before the batcher gives up leadership. */
   void follows() {
     if (batcher.isLeading()) {
       long nowNanos = time.nanos();
@@ -97,7 +96,9 @@ final class ShardTime {
     }
   }
 
-  /** What the leader said lately it has applied; -1 where this node leads or hears none. */
+  /**
+   * The applied index that the leader recently reported; -1 if this node leads or has no report.
+   */
   long leadersIndex() {
     boolean recent = fresh.isValid();
     Heard last = heard;

@@ -17,7 +17,7 @@ import org.apache.ratis.protocol.RaftPeer;
 record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis) {
   private static final long PRESENT_MILLIS = 3_000;
 
-  /** A voter is as silent as its most recent word: one way that fails proves nothing. */
+  /** The shorter of the two silences: one failing channel proves nothing. */
   private long millis() {
     return Math.min(heardMillis, logMillis);
   }
@@ -27,9 +27,8 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
   }
 
   /**
-   * The voter whose place a follower has taken, if any. It is silent, and the follower answers at
-   * its address or to its name: its machine was replaced or emptied, and nobody needs to wait for
-   * it.
+   * The silent voter whose address or name a non-voter now has, if any. Its machine was replaced or
+   * wiped, so there is no need to wait for it.
    *
    * @param others all voters but the leader
    */
@@ -45,8 +44,7 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
   }
 
   /**
-   * The voter to replace by anybody, if any: the one that has been silent for longest, when that is
-   * longer than a repair waits.
+   * The voter that has been silent for longest, if that exceeds the repair delay.
    *
    * @param others all voters but the leader
    */
@@ -55,8 +53,8 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
   }
 
   /**
-   * None while the leader does not hear a majority at this moment: a leader that was paused finds
-   * everyone silent, and a majority that is gone is a person's decision.
+   * Empty unless a majority is reachable: a leader that was paused finds all voters silent, and a
+   * lost majority needs an operator's decision.
    */
   private static Optional<RaftPeer> longestSilent(
       List<SilentVoter> others, Predicate<SilentVoter> which) {

@@ -9,17 +9,16 @@ final class StallCounter {
   private long place = Long.MIN_VALUE;
   private long looks;
 
-  /** A standstill that is too long after so many looks. */
   StallCounter(long mostLooks) {
     this.mostLooks = Math.max(1, mostLooks);
   }
 
   /**
-   * Looks once.
+   * Records one check.
    *
-   * @param newPlace where it stands now
-   * @param waiting whether there is more to do
-   * @return whether it has stood still for too long
+   * @param newPlace the current position
+   * @param waiting whether work is pending
+   * @return whether the stall has exceeded the limit
    */
   boolean isTooLong(long newPlace, boolean waiting) {
     if (!waiting || newPlace != place) {

@@ -37,9 +37,6 @@ public final class StateResync {
   private final ClusterSetup cluster;
   private final Function<String, ReplicatedState.Factory> states;
 
-  /**
-   * @param states how the state of a log is made
-   */
   public StateResync(
       DataDirectory directory,
       ClusterSetup cluster,
@@ -49,7 +46,7 @@ public final class StateResync {
     this.states = states;
   }
 
-  /** Fetches all of them, and waits for leaders that can give them. */
+  /** Fetches every log's state, waiting for a leader where necessary. */
   public void fetch() {
     for (String group : directory.begunLogs()) {
       while (!fetch(group)) {

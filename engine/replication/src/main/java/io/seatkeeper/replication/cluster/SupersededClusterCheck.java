@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * again if a majority of them came back.
  */
 public final class SupersededClusterCheck implements AutoCloseable {
-  /** A process that has just begun is slow to ask, and so may others be to answer. */
+  /** Generous, because processes that have just started are slow. */
   private static final long ANSWER_MILLIS = 3_000;
 
   private static final long PAUSE_MILLIS = 1_000;
@@ -40,14 +40,14 @@ public final class SupersededClusterCheck implements AutoCloseable {
     this.cluster = cluster;
   }
 
-  /** What a node says of the cluster whose place its own one took. */
+  /** Responds with the id of the cluster that this node's cluster replaced. */
   public static CompletableFuture<byte[]> answer(NodeIdentity identity) {
     UUID replaces = identity.replaces();
     return CompletableFuture.completedFuture(
         new PeerWriter().text(replaces == null ? "" : replaces.toString()).toBytes());
   }
 
-  /** Asks the nodes at a starting node's seeds, until this is closed. */
+  /** Polls a starting node's seeds until the check is closed. */
   public static SupersededClusterCheck lookFor(NodeConfig config, NodeIdentity identity) {
     SupersededClusterCheck clusterCheck = new SupersededClusterCheck(identity.cluster());
     ClusterConfig itsCluster = config.cluster();
@@ -82,7 +82,7 @@ public final class SupersededClusterCheck implements AutoCloseable {
   /**
    * Does nothing while no successor is known.
    *
-   * @throws NodeStartException when the node's cluster was given up
+   * @throws NodeStartException when the node's cluster was superseded
    */
   public void refuse() {
     String found = successor;
@@ -99,7 +99,7 @@ public final class SupersededClusterCheck implements AutoCloseable {
   }
 
   /**
-   * Waits until everybody was asked once, which takes some seconds at most.
+   * Waits until every seed has been polled once, which takes a few seconds at most.
    *
    * @throws NodeStartException as {@link #refuse}
    */
@@ -113,13 +113,12 @@ public final class SupersededClusterCheck implements AutoCloseable {
     refuse();
   }
 
-  /** Asks nobody any more. */
   @Override
   public void close() {
     closed.countDown();
   }
 
-  /** Those of several nodes whose cluster was not given up for that of another one of them. */
+  /** Removes the nodes whose cluster was superseded by that of another listed node. */
   static List<PeerStatus> without(PeerChannels peers, List<PeerStatus> nodes) {
     if (nodes.stream().map(PeerStatus::cluster).distinct().count() == 1) {
       return nodes;
@@ -133,7 +132,7 @@ public final class SupersededClusterCheck implements AutoCloseable {
     return nodes.stream().filter(node -> !givenUp.contains(node.cluster())).toList();
   }
 
-  /** The cluster whose place that of a node took; null for none. */
+  /** The cluster that a node's cluster replaced; null for none. */
   static @Nullable UUID replacedBy(PeerChannels peers, String address) {
     return ask(peers, address).join();
   }

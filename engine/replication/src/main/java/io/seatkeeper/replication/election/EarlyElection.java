@@ -42,7 +42,7 @@ public final class EarlyElection implements AutoCloseable {
   private final Set<RaftGroupMember> lookedAt = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** Answers other nodes from now on. */
+  /** Registers the handlers for peers' calls. */
   public EarlyElection(PeerChannels peers, PeerService service, long timeoutMillis) {
     this.peers = peers;
     this.timeoutMillis = timeoutMillis;
@@ -50,7 +50,7 @@ public final class EarlyElection implements AutoCloseable {
     service.onLostLeader(this::lookForLeaders);
   }
 
-  /** Begins to count the silences of a log's leader. */
+  /** Starts the leader silence timer for a log. */
   public void watch(RaftGroupMember member) {
     LeaderSilenceTimer timer = new LeaderSilenceTimer(member, peers, timeoutMillis);
     watches.put(member, timer);
@@ -59,7 +59,7 @@ public final class EarlyElection implements AutoCloseable {
         .start(() -> timer.watch(closed, followerTerm -> stands(followerTerm, false)));
   }
 
-  /** A connection on which entries came has broken: looks whether its leader is still there. */
+  /** Probes the leaders after a connection that carried entries has closed. */
   private void lookForLeaders() {
     for (RaftGroupMember member : watches.keySet()) {
       if (lookedAt.add(member)) {
@@ -80,7 +80,7 @@ public final class EarlyElection implements AutoCloseable {
     }
   }
 
-  /** Whether there is no more to do here: the leader lives, or an election has begun. */
+  /** Returns true if nothing is left to do: the leader is alive, or an election has begun. */
   private boolean isSettled(RaftGroupMember member) throws IOException {
     FollowerTerm followerTerm = FollowerTerm.of(member);
     if (followerTerm == null) {
@@ -101,9 +101,10 @@ public final class EarlyElection implements AutoCloseable {
   }
 
   /**
-   * Asks for votes if the others find the leader gone too, and this node is their choice.
+   * Starts an election if the other voters also find the leader gone, and this node is the best
+   * candidate.
    *
-   * @param refused whether the leader's port refuses; otherwise it is silent
+   * @param refused whether the leader's port refuses connections, rather than being silent
    */
   private boolean stands(FollowerTerm followerTerm, boolean refused) throws IOException {
     if (!followerTerm.self().isChosenBeside(survivors(followerTerm, refused), followerTerm.voters())
@@ -121,9 +122,7 @@ public final class EarlyElection implements AutoCloseable {
     return true;
   }
 
-  /**
-   * The other voters that find the leader gone, too. Builds that do not know the question don't.
-   */
+  /** The other voters that also find the leader gone. Builds without this call are left out. */
   private List<LeaderLossWitness> survivors(FollowerTerm followerTerm, boolean refused) {
     byte[] question =
         new PeerWriter()
@@ -147,7 +146,7 @@ public final class EarlyElection implements AutoCloseable {
                         .filter(said -> said.node().equals(voter.getId().toString())));
   }
 
-  /** How this node stands, if the leader of that term is gone for it, too; else nothing. */
+  /** Responds with this node's claim if it also finds that term's leader gone; otherwise empty. */
   private byte[] answer(PeerReader question) throws IOException {
     String group = question.text();
     long term = question.number();

@@ -25,19 +25,18 @@ import org.slf4j.LoggerFactory;
 public final class ElectionEligibility implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ElectionEligibility.class);
 
-  /** Far below what a follower waits for a word of its leader, which each such turn is. */
+  /** Far below the election timeout. */
   private static final Duration INTERVAL = Duration.ofMillis(50);
 
-  /** Who could lead better does so within that time, or cannot. */
+  /** A better candidate is elected within this time, or not at all. */
   private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final Map<RaftGroupMember, Standing> standings = new HashMap<>();
   private final TimeSource time;
   private final ScheduledTask task;
 
-  /** Why a node does not ask to be elected. */
   private enum Reason {
-    /** Others have its vote. */
+    /** It is not a voter. */
     VOTE("this node follows without a vote", "this node is a voter"),
     /** Its disk is not trusted, and somebody leads. */
     DISK("this node leaves leadership to other nodes", "this node may lead again");
@@ -51,12 +50,13 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  /** How a node stands in one log. */
   private static final class Standing {
     private final Map<Reason, Boolean> against = new EnumMap<>(Reason.class);
     private long ledNanos;
 
-    /** As the library was told last. It takes no orders while this node joins the log. */
+    /**
+     * The last value passed to Ratis, which accepts no such requests while this node joins the log.
+     */
     private boolean stands = true;
 
     private Standing(long nowNanos) {

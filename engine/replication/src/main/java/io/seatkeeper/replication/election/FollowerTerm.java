@@ -23,7 +23,8 @@ record FollowerTerm(
     LeaderLossWitness self) {
 
   /**
-   * How it is now; null where this node leads, has no vote, knows no leader, or the members change.
+   * The current state; null if this node leads, has no vote or knows no leader, or during a
+   * membership change.
    */
   static @Nullable FollowerTerm of(RaftGroupMember member) throws IOException {
     RaftServer.Division division = member.division();
@@ -62,10 +63,7 @@ record FollowerTerm(
     return others.size() + 2;
   }
 
-  /**
-   * Asks for votes now, as a node does that a leader hands over to. Does nothing when anything has
-   * changed since.
-   */
+  /** Starts an election, as in a leadership transfer. Does nothing if this state is out of date. */
   boolean stand() throws IOException {
     RaftServer.Division division = member.division();
     synchronized (division) {

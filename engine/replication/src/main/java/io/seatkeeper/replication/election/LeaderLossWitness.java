@@ -14,7 +14,7 @@ import java.util.List;
  */
 record LeaderLossWitness(
     String node, long lastTerm, long lastIndex, long priority, boolean stands) {
-  /** As votes are given: nobody votes for a node that is before it in this order. */
+  /** Raft's voting rule: no node votes for one that precedes it in this order. */
   private static final Comparator<LeaderLossWitness> BY_CLAIM =
       Comparator.comparingLong(LeaderLossWitness::lastTerm)
           .thenComparingLong(LeaderLossWitness::lastIndex)
@@ -36,10 +36,10 @@ record LeaderLossWitness(
   }
 
   /**
-   * Whether this one is to ask for votes: a majority would give them, and no other one has a better
-   * claim. All who have heard the same come to the same node, so the votes are not split.
+   * Whether a majority would vote for this node, and no other has a better claim. All witnesses
+   * with the same information choose the same node, so the vote is not split.
    *
-   * @param voters how many the log has, with the leader
+   * @param voters including the leader
    */
   boolean isChosenBeside(List<LeaderLossWitness> others, int voters) {
     long votes = 1 + others.stream().filter(other -> BY_CLAIM.compare(other, this) <= 0).count();

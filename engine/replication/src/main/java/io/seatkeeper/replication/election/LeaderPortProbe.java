@@ -12,7 +12,6 @@ enum LeaderPortProbe {
   REFUSES,
   UNKNOWN;
 
-  /** Calls, and waits so long at most. */
   static LeaderPortProbe of(RaftPeer leader, PeerChannels peers, long patienceMillis) {
     try {
       peers.call(leader.getAddress(), PeerMethod.ALIVE, new byte[0], patienceMillis).join();

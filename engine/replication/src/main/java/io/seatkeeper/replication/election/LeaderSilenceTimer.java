@@ -20,7 +20,7 @@ final class LeaderSilenceTimer {
   private static final Logger LOGGER = LoggerFactory.getLogger(LeaderSilenceTimer.class);
   private static final long NO_TERM = -1;
 
-  /** The other voters may have heard a later word. */
+  /** The other voters may have received a later message. */
   private static final long AGAIN_MILLIS = 25;
 
   private final RaftGroupMember member;
@@ -28,7 +28,7 @@ final class LeaderSilenceTimer {
   private final long timeoutMillis;
   private volatile long unansweredTerm = NO_TERM;
 
-  /** What is done about a silent leader, again and again while it stays so. */
+  /** Called repeatedly while the leader stays silent. */
   @FunctionalInterface
   interface Remedy {
     void attempt(FollowerTerm followerTerm) throws IOException;
@@ -40,12 +40,12 @@ final class LeaderSilenceTimer {
     this.timeoutMillis = timeoutMillis;
   }
 
-  /** Whether the leader has said nothing for the whole timeout, and has not answered a call. */
+  /** Whether the leader has been silent for the whole timeout, and has not responded to a probe. */
   boolean isSilent(FollowerTerm followerTerm) throws IOException {
     return unansweredTerm == followerTerm.term() && silentMillis() >= timeoutMillis;
   }
 
-  /** Watches on this thread until the end. */
+  /** Runs on the calling thread until the latch is released. */
   void watch(CountDownLatch end, Remedy remedy) {
     try {
       long pauseMillis;
@@ -66,7 +66,7 @@ final class LeaderSilenceTimer {
     }
   }
 
-  /** How long nothing is to be done. */
+  /** Returns the milliseconds until the next check. */
   private long look(Remedy remedy) throws IOException {
     long halfMillis = timeoutMillis / 2;
     long silentMillis = silentMillis();
@@ -91,7 +91,7 @@ final class LeaderSilenceTimer {
     return AGAIN_MILLIS;
   }
 
-  /** 0 where this node follows nobody. */
+  /** Returns 0 unless this node is a follower. */
   private long silentMillis() throws IOException {
     DivisionInfo info = member.division().getInfo();
     return info.isFollower()

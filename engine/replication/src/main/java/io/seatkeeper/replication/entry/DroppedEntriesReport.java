@@ -43,7 +43,7 @@ public final class DroppedEntriesReport {
     }
   }
 
-  /** What was asked for in each entry: holds, bookings, orders and what else sells. */
+  /** Returns a line for each sale or order command in the file. */
   public static List<String> read(Path file) throws IOException {
     CodedInputStream entries = CodedInputStream.newInstance(Files.readAllBytes(file));
     entries.skipRawBytes(HEADER_BYTES);

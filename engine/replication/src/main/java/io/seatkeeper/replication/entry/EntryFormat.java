@@ -36,7 +36,6 @@ public final class EntryFormat {
     return entry.array();
   }
 
-  /** Reads an entry command by command. */
   public static final class Reader {
     private final byte[] bytes;
     private final ByteBuffer entry;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * is due to open. Used by the batcher's thread only.
  */
 public final class InternalCommands {
-  /** How long an entry that is to open a sale may take before another one is written. */
+  /** The delay before another tick is written for a sale that has not opened yet. */
   static final long OPENING_RETRY_MILLIS = 200;
 
   /** An opening that is farther away than this is looked at again later. */
@@ -29,16 +29,15 @@ public final class InternalCommands {
   private long checkpointPosition;
   private long checkpointLogMillis;
 
-  /** What the batcher needs to know of the applied state. */
   public interface AppliedState {
     long logMillis();
 
     long wallMillis();
 
-    /** When the next deadline is met, in log time; {@link Long#MAX_VALUE} when there is none. */
+    /** The next deadline, in log time; {@link Long#MAX_VALUE} for none. */
     long nextDeadlineLogMillis();
 
-    /** When the next sale opens, in wall time; {@link Long#MAX_VALUE} when none does. */
+    /** The next opening of a sale, in wall time; {@link Long#MAX_VALUE} for none. */
     long nextOpeningWallMillis();
 
     /** Commands applied so far. */
@@ -55,7 +54,7 @@ public final class InternalCommands {
     this.encoder = encoder;
   }
 
-  /** Log time goes on from the state as it is applied now. */
+  /** Resumes log time from the applied state. */
   public void beginLeadership() {
     clock.continueFrom(applied.logMillis(), applied.wallMillis());
     stampedLogMillis = applied.logMillis();
@@ -97,7 +96,6 @@ public final class InternalCommands {
     return logMillis >= nextTickLogMillis() ? encoder.apply(Request.unkeyed(new Tick())) : null;
   }
 
-  /** How long no tick is due. */
   public long nanosUntilTick(long logMillis) {
     long next = nextTickLogMillis();
     return next == Long.MAX_VALUE

@@ -38,7 +38,7 @@ public final class LogClock {
     this.wallTime = wallTime;
   }
 
-  /** Goes by these clocks besides this machine's from now on. */
+  /** Sets the other voters' clocks, for the median. */
   public synchronized void follow(VoterClocks others) {
     voters = others;
   }
@@ -79,7 +79,6 @@ public final class LogClock {
     return Math.max(lastWallMillis, voters.median(wallTime.getAsLong(), nanoTime.getAsLong()));
   }
 
-  /** How often the wall clock jumped. */
   public synchronized long wallClockJumps() {
     return wallClockJumps;
   }

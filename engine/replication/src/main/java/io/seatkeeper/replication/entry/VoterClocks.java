@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param unheard how many voters were not heard since this node started
  */
 public record VoterClocks(List<Heard> others, int unheard) {
-  /** Of a log without other voters: the node goes by its own clock. */
+  /** For a log without other voters, which uses this node's clock. */
   static final VoterClocks NONE = new VoterClocks(List.of(), 0);
 
   public VoterClocks {
@@ -22,14 +22,13 @@ public record VoterClocks(List<Heard> others, int unheard) {
   }
 
   /**
-   * A clock that was read.
+   * One reading of a voter's clock.
    *
-   * @param wallMillis what it showed
-   * @param atNanos when, by this process' monotonic clock
-   * @param errorMillis how wrong that may be, either way
+   * @param atNanos the time of the reading, on this process's monotonic clock
+   * @param errorMillis the maximum error, in either direction
    */
   public record Heard(long wallMillis, long atNanos, long errorMillis) {
-    /** What it shows now; as this node's own clock where the two may well agree. */
+    /** The extrapolated time; this node's own if the difference is within the error. */
     private long wallMillisNow(long ownMillis, long nowNanos) {
       long ahead = wallMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - atNanos) - ownMillis;
       long sure = Math.max(0, Math.abs(ahead) - errorMillis);
@@ -38,9 +37,9 @@ public record VoterClocks(List<Heard> others, int unheard) {
   }
 
   /**
-   * The median of all voters' clocks. Of two in the middle it is the earlier one: a sale that opens
-   * late can still be opened, one that opened early is sold. For the same reason a clock that was
-   * not heard counts as early: until a majority's are known, time stands still.
+   * The lower median of all voters' clocks: a sale that opens late can be corrected, one that opens
+   * early cannot. For the same reason an unknown clock counts as early, so time does not advance
+   * until a majority's clocks are known.
    */
   long median(long ownMillis, long nowNanos) {
     long[] all = new long[others.size() + unheard + 1];

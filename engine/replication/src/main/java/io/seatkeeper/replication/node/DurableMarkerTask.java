@@ -16,10 +16,9 @@ final class DurableMarkerTask implements AutoCloseable {
   private final NodeHealth health;
   private final ScheduledTask task;
 
-  /** One log's promise. */
   @FunctionalInterface
   interface Promise {
-    /** Promises what is both applied and on this node's disk. */
+    /** Records the last entry that is both applied and on this node's disk. */
     void renew() throws IOException;
   }
 
@@ -31,7 +30,7 @@ final class DurableMarkerTask implements AutoCloseable {
   }
 
   /**
-   * Makes the first promise and goes on from there.
+   * Writes the markers once, and then periodically.
    *
    * @throws NodeStartException when the marker cannot be written
    */
@@ -44,7 +43,6 @@ final class DurableMarkerTask implements AutoCloseable {
     task.start();
   }
 
-  /** Renews every promise. */
   void renew() throws IOException {
     for (Promise promise : promises) {
       promise.renew();

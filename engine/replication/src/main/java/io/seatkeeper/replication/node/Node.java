@@ -176,7 +176,7 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * The same, and somebody is told of commands that other nodes send.
+   * Opens a node that continues the traces of forwarded commands.
    *
    * @throws NodeStartException when the directory cannot be opened as it is
    */
@@ -306,17 +306,15 @@ public final class Node implements AutoCloseable {
     return logs.catalogue().shard();
   }
 
-  /** A shard by its name. */
   public Shard shard(String name) {
     return replica(name).shard();
   }
 
-  /** What the node keeps about people. */
   public PersonalDataLog people() {
     return people;
   }
 
-  /** Every log of the node that sells, the catalogue's first. */
+  /** Every sales log of the node, the catalogue's first. */
   public List<Shard> shards() {
     return router().shards();
   }
@@ -326,12 +324,11 @@ public final class Node implements AutoCloseable {
     return config.scheduler();
   }
 
-  /** Whose node it is. */
   public NodeIdentity identity() {
     return directory.identity();
   }
 
-  /** The node's part in its cluster; empty for a node that is alone for good. */
+  /** The node's part in its cluster; empty for a standalone node. */
   public Optional<ClusterParticipant> cluster() {
     return Optional.ofNullable(participant);
   }
@@ -346,59 +343,52 @@ public final class Node implements AutoCloseable {
     return workers;
   }
 
-  /** Until when the node's certificate is valid; empty where nodes speak plain text. */
+  /** The expiry of the node's certificate; empty without TLS. */
   public Optional<Instant> certificateNotAfter() {
     return Optional.ofNullable(tls).map(PeerTls::notAfter);
   }
 
-  /** Why the node ends; empty while it vouches for itself. */
+  /** The fatal failure; empty while the node is healthy. */
   public Optional<Stop> stop() {
     return health.stop();
   }
 
-  /**
-   * How the last process on this data directory ended; empty for the first, and if nobody knows.
-   */
+  /** The reason why the previous process on this directory ended; empty if unknown or none. */
   public Optional<Stop> lastStop() {
     return Optional.ofNullable(lastStop);
   }
 
-  /** When the first of the certificates expires that the node uses, authorities included. */
+  /** The earliest expiry among the certificates in use, including the CAs'. */
   public Optional<Instant> firstCertificateExpiry() {
     return Optional.ofNullable(tls).map(PeerTls::firstExpiry);
   }
 
-  /** How the node stands in the replication of each log. */
   public List<ShardReplicationStatus> standings() {
     return statusReader.all();
   }
 
-  /** Who votes in each log, whom it misses, and whether this node should have a vote. */
   public List<QuorumStatus> votes() {
     return participant == null ? logs.votesAlone() : participant.votes();
   }
 
-  /** What the Raft library measures of each log, a fixed choice of it. */
   public List<RaftMetric> raftMeters() {
     return logs.meters().read();
   }
 
-  /** When a backup was finished last that this node was told of, by its clock; 0 for never. */
+  /** The time of the last backup reported to this node, by its clock; 0 for never. */
   public long backupWallMillis() {
     return directory.backupNote().finishedWallMillis();
   }
 
-  /** Whether a full backup of the cluster is in progress. */
   public boolean isBackingUp() {
     return directory.backupNote().isRunning(config.time().millis());
   }
 
-  /** Notes that a backup was finished now. */
   public void backedUp() throws IOException {
     directory.backupNote().finished(config.time().millis());
   }
 
-  /** A node's part in a log, for tests that break it. */
+  /** For tests that inject faults. */
   public RaftGroupMember member(String group) {
     return replica(group).member();
   }
@@ -412,12 +402,11 @@ public final class Node implements AutoCloseable {
     return logs.named(group);
   }
 
-  /** How the logs are on this node; one that is not open is left out. */
+  /** The status of each open log. */
   public List<ReplicaStatus> replicas() {
     return logs.statuses();
   }
 
-  /** Finds shards. */
   public ShardRouter router() {
     return logs.router();
   }
@@ -459,7 +448,7 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /** Tells everyone who waits here to ask elsewhere, and lets another node lead. */
+  /** Fails all waiting requests so that they are retried elsewhere, and lets another node lead. */
   private void abandonCallers() {
     logs.all().forEach(replica -> replica.batcher().abandon());
     if (participant != null) {

@@ -99,19 +99,16 @@ final class NodeLogs {
     return router.shards().stream().allMatch(shard -> shard.status().ready());
   }
 
-  /** Renews the durable marker of every log. */
   void promise() throws IOException {
     for (Replica replica : all) {
       replica.promise();
     }
   }
 
-  /** How a log's state is made. */
   static ReplicatedState.Factory statesOf(String group, ReplicatedState.Factory states) {
     return group.equals(NodeIdentity.PEOPLE) ? PersonalDataState.FACTORY : states;
   }
 
-  /** Who votes, where no other node ever does. */
   List<QuorumStatus> votesAlone() {
     List<QuorumStatus> votes = new ArrayList<>();
     for (Replica replica : all) {
@@ -127,7 +124,7 @@ final class NodeLogs {
     return votes;
   }
 
-  /** How the logs are on this node; one that is not open is left out. */
+  /** The status of each open log. */
   List<ReplicaStatus> statuses() {
     List<ReplicaStatus> statuses = new ArrayList<>();
     for (Replica replica : all) {

@@ -26,7 +26,7 @@ record NodeRpcHandler(DataDirectory directory, NodeHealth health, TimeSource tim
     service.handle(PeerMethod.LEAVE, request -> leave(new PeerReader(request).text()));
   }
 
-  /** The node was removed: it has nothing to do any more. */
+  /** Stops this node if it is the one that was removed. */
   private CompletableFuture<byte[]> leave(String node) {
     if (node.equals(directory.identity().node().toString())) {
       Thread.startVirtualThread(

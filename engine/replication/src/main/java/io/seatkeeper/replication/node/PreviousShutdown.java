@@ -23,8 +23,8 @@ final class PreviousShutdown {
   private PreviousShutdown() {}
 
   /**
-   * Finds out how the last process ended, has what it left replaced where that cannot be trusted,
-   * and says that a process runs.
+   * Reads the previous stop reason, replaces the state if it cannot be trusted, and records that a
+   * process is running.
    */
   static @Nullable Stop take(
       NodeConfig config, DataDirectory directory, ReplicatedState.Factory states)

@@ -35,8 +35,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
    * A copy of a log.
    *
    * @param directory the data directory that has it
-   * @param extent how far it goes
-   * @param taken whether the new cluster goes on with it
+   * @param taken whether the new cluster continues from it
    */
   public record Copy(Path directory, LogReplay.Extent extent, boolean taken) {}
 
@@ -52,7 +51,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
   }
 
   /**
-   * Compares what is left. Changes nothing.
+   * Compares the surviving copies. Changes nothing.
    *
    * @param setup of the node that begins the new cluster; what its directory has counts, too
    * @param others the data directories of other nodes
@@ -166,8 +165,8 @@ public final class QuorumLossRecovery implements AutoCloseable {
   }
 
   /**
-   * Makes the data directory the first node's of a new cluster, in another history. What was in it
-   * is put aside.
+   * Initialises the data directory as the first node of a new cluster, with a new incarnation. Its
+   * previous contents are set aside.
    */
   public NodeIdentity found() {
     NodeIdentity next = NodeIdentity.recovered(lost());

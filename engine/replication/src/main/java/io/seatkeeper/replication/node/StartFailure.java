@@ -39,7 +39,7 @@ final class StartFailure {
     };
   }
 
-  /** Says that a disk is full, where that is the reason: not every failure tells. */
+  /** Mentions a nearly full disk, which not every failure reveals. */
   private static String room(Path directory) {
     long free = directory.toFile().getUsableSpace();
     return free > LITTLE_ROOM

@@ -22,7 +22,7 @@ record StartupGate(NodeLogs logs, ShardLoader loader, NodeHealth health, TimeSou
   /** A log that can elect a leader does so within this many election timeouts of the others. */
   private static final int ELECTION_ROUNDS = 8;
 
-  /** Waits until the logs of a node go on that has nobody else to ask. */
+  /** Waits until a node without peers leads all of its logs. */
   void awaitLeadership() {
     while (!isReady()) {
       health.throwIfBroken();
@@ -34,7 +34,7 @@ record StartupGate(NodeLogs logs, ShardLoader loader, NodeHealth health, TimeSou
    * Waits until the cluster has the node as its member, and the node has caught up with every log
    * that has a leader. At least one must have.
    *
-   * @throws NodeStartException when the cluster was given up
+   * @throws NodeStartException when the cluster was superseded
    */
   void awaitMembership(
       ClusterParticipant cluster, SupersededClusterCheck clusterCheck, Duration electionTimeout)

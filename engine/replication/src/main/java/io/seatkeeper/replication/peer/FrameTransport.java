@@ -27,9 +27,9 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
   }
 
   /**
-   * Greets the other end of a new connection.
+   * Performs the protocol handshake on a new connection.
    *
-   * @param older what is taken in the place of this connection for an older build
+   * @param older supplies the fallback transport for an older build
    */
   static CompletableFuture<PeerTransport> greet(
       Channel channel, Listener listener, Supplier<PeerTransport> older) {
@@ -81,7 +81,6 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
     return new IOException("it closed the connection");
   }
 
-  /** Reads the answer to the greeting. */
   private static final class Answer extends ByteToMessageDecoder {
     private final CompletableFuture<PeerTransport> greeted;
     private final Listener listener;

@@ -28,7 +28,7 @@ import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory
  * connections to it.
  */
 final class GrpcServer implements AutoCloseable {
-  /** Older builds ping while they wait, which a server forbids by itself. */
+  /** Older builds ping while they wait, which a gRPC server forbids by default. */
   private static final long LEAST_PING_SECONDS = 1;
 
   private final LocalAddress address = new LocalAddress("peers-" + UUID.randomUUID());
@@ -80,12 +80,12 @@ final class GrpcServer implements AutoCloseable {
     var _ = loop.shutdownGracefully();
   }
 
-  /** Answers the messages of one call in their order. The first that fails ends the call. */
+  /** Handles the messages of one call in their order. The first that fails ends the call. */
   private final class Call implements StreamObserver<byte[]> {
     private final PeerMethod method;
     private final StreamObserver<byte[]> answers;
 
-    /** Completes when all answers so far are out, with whether the call goes on. */
+    /** Completes when all responses so far are sent, with whether the call continues. */
     private CompletableFuture<Boolean> open = CompletableFuture.completedFuture(true);
 
     Call(PeerMethod method, StreamObserver<byte[]> answers) {

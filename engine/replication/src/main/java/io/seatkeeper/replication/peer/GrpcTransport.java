@@ -22,7 +22,7 @@ final class GrpcTransport implements PeerTransport {
   private final EventLoop loop;
   private final Listener listener;
 
-  /** Does all that touches gRPC: to load its classes takes long. */
+  /** Runs all gRPC code, because loading its classes is slow. */
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("older-peer").daemon().factory());
 

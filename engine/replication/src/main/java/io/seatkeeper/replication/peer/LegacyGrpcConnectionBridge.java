@@ -32,7 +32,6 @@ final class LegacyGrpcConnectionBridge implements AutoCloseable {
     this.aside = aside;
   }
 
-  /** What carries the bytes of one connection there and back. */
   ChannelInboundHandlerAdapter relay() {
     return new Relay();
   }

@@ -19,7 +19,7 @@ public final class PeerChannels implements AutoCloseable {
   /** The connections that take calls. Like all below, used on their thread only. */
   private final Map<Route, PeerConnection> current = new HashMap<>();
 
-  /** Those too that only wait for their last answers. */
+  /** Includes retired connections that still await responses. */
   private final Map<PeerConnection, Route> all = new HashMap<>();
 
   private boolean closed;
@@ -36,8 +36,8 @@ public final class PeerChannels implements AutoCloseable {
   /**
    * Calls a peer. Calls of one method arrive in their order as long as a connection lasts.
    *
-   * @return completes with its answer, or exceptionally with {@link PeerRefusedException} or {@link
-   *     PeerUnreachableException}
+   * @return completes with its response, or exceptionally with {@link PeerRefusedException} or
+   *     {@link PeerUnreachableException}
    */
   public CompletableFuture<byte[]> call(
       String address, PeerMethod method, byte[] request, long deadlineMillis) {
@@ -61,7 +61,7 @@ public final class PeerChannels implements AutoCloseable {
     call.answer().completeExceptionally(new PeerRefusedException("This node is stopping."));
   }
 
-  /** Makes the connections that sales need, if they are not there: a new leader has no time. */
+  /** Opens the connections that sales need in advance, so that a new leader loses no time. */
   public void prepare(String address) {
     PeerThreads.offer(
         threads.loop(),
@@ -73,7 +73,9 @@ public final class PeerChannels implements AutoCloseable {
         });
   }
 
-  /** Gives up the entries that are under way to a peer, where nothing has come for so long. */
+  /**
+   * Closes the connections that carry entries to a peer, if they have been silent for this long.
+   */
   public void hangUpOnEntries(String address, long silentMillis) {
     Route entries = new Route(address, Lane.LOG);
     PeerThreads.offer(
@@ -99,7 +101,7 @@ public final class PeerChannels implements AutoCloseable {
     return fresh;
   }
 
-  /** What has cut one connection to a peer has cut them all. */
+  /** A fault that cuts one connection to a peer has cut them all. */
   private void retire(String address, long silentSinceNanos) {
     on(route -> route.address().equals(address))
         .forEach(connection -> connection.retireIfSilentSince(silentSinceNanos));

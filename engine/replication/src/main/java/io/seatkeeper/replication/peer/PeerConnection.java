@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 final class PeerConnection implements PeerTransport.Listener {
-  /** A peer that is silent for so long while somebody waits is asked for a sign of life. */
+  /** A peer that is silent for this long during a call is pinged. */
   private static final long SIGN_OF_LIFE_MILLIS = 4_000;
 
-  /** It is given up when it stays silent for so long. */
+  /** The connection is closed after this much silence. */
   private static final long SILENCE_MILLIS = 15_000;
 
   private static final long LOOK_MILLIS = 1_000;
@@ -40,7 +40,6 @@ final class PeerConnection implements PeerTransport.Listener {
   private boolean retired;
   private boolean ended;
 
-  /** A question, and who gets its answer. */
   @SuppressWarnings("ArrayRecordComponent")
   record Call(
       PeerMethod method, byte[] request, long deadlineMillis, CompletableFuture<byte[]> answer) {}
@@ -48,9 +47,10 @@ final class PeerConnection implements PeerTransport.Listener {
   private record Waiting(Call call, long askedNanos, Future<?> deadline) {}
 
   /**
-   * A connection that is still to be made.
+   * Creates an unopened connection.
    *
-   * @param silentSince told when a call's time is over and nothing has come since it was asked
+   * @param silentSince called with a call's start time if it times out and nothing has arrived
+   *     since
    */
   PeerConnection(String address, PeerThreads threads, LongConsumer silentSince) {
     this.address = address;
@@ -142,8 +142,8 @@ final class PeerConnection implements PeerTransport.Listener {
   }
 
   /**
-   * Takes no more calls if nothing has come since then. After a cut, the system waits up to two
-   * minutes before it sends again; a new connection is there at once. What is under way goes on.
+   * Accepts no more calls if nothing has arrived since then; calls in flight continue. After a
+   * network cut, TCP waits up to two minutes to retransmit, while a new connection works at once.
    */
   void retireIfSilentSince(long nanos) {
     if (isSilentSince(nanos)) {
@@ -158,7 +158,7 @@ final class PeerConnection implements PeerTransport.Listener {
     }
   }
 
-  /** For how long somebody has waited and nothing has come. */
+  /** The time for which calls have been pending without any response. */
   long silentMillis() {
     long now = TimeSource.SYSTEM.nanos();
     long unheardNanos = peerTransport == null ? Long.MAX_VALUE : now - heardNanos;
@@ -202,7 +202,7 @@ final class PeerConnection implements PeerTransport.Listener {
     settle(one, () -> one.call().answer().completeExceptionally(why));
   }
 
-  /** What a caller does with its answer must not hold up the connections. */
+  /** Keeps callers' callbacks off the event loop, except those for entries and heartbeats. */
   private void settle(Waiting one, Runnable answer) {
     one.deadline().cancel(false);
     if (one.call().method().isOfLeader()) {

@@ -37,7 +37,7 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
         .thenCompose(channel -> greet(channel, address, listener));
   }
 
-  /** Asked anew each time: a node that is started again may have another address under its name. */
+  /** Not cached: a restarted node's name may resolve to another address. */
   private static List<InetSocketAddress> find(String address) {
     int port = ClusterConfig.port(address);
     try {

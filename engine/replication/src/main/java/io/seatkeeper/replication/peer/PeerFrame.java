@@ -17,16 +17,15 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
  */
 @SuppressWarnings("ArrayRecordComponent")
 record PeerFrame(int id, byte kind, byte[] bytes) {
-  /** The bytes are the answer. */
+  /** The payload is the response. */
   static final byte ANSWERED = 0;
 
-  /** Nothing was done; the bytes say why. */
+  /** Nothing was executed; the payload is the reason. */
   static final byte REFUSED = 1;
 
-  /** Nobody knows what was done; the bytes say why. */
+  /** The outcome is unknown; the payload is the reason. */
   static final byte FAILED = 2;
 
-  /** The most bytes of a message. */
   static final int MAX_BYTES = 32 * 1024 * 1024;
 
   private static final int HEAD_BYTES = 9;
@@ -39,7 +38,7 @@ record PeerFrame(int id, byte kind, byte[] bytes) {
     return new String(bytes, UTF_8);
   }
 
-  /** Sends it, from any thread. A connection that cannot take it ends. */
+  /** Sends the frame, from any thread. A failed write closes the connection. */
   void writeTo(Channel channel) {
     if (!channel.eventLoop().inEventLoop()) {
       // Memory that is taken and given back on one thread is reused at no cost.
@@ -51,7 +50,6 @@ record PeerFrame(int id, byte kind, byte[] bytes) {
     }
   }
 
-  /** Makes frames of a connection's bytes. */
   static final class Reader extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> frames)

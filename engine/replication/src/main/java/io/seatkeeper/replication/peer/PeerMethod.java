@@ -7,69 +7,69 @@ import org.jspecify.annotations.Nullable;
 
 /** The RPC methods between nodes. */
 public enum PeerMethod {
-  /** Who are you, how are your logs, what time is it. */
+  /** Returns the node's identity, log statuses and time. */
   HELLO(1, Lane.SHORT),
-  /** Take me into your logs. */
+  /** Adds the caller to a log. */
   ADMIT(2, Lane.OTHER),
-  /** Carry these commands out, as the leader. */
+  /** Executes commands on the leader. */
   FORWARD(3, Lane.SALES),
-  /** How far must a read be that sees everything acknowledged by now. */
+  /** Returns the index that a linearizable read must wait for. */
   READ_INDEX(4, Lane.SALES),
-  /** Hand the leadership of a log over. */
+  /** Transfers the leadership of a log. */
   TRANSFER(5, Lane.OTHER),
-  /** Hand your work over, or take work again. */
+  /** Starts or ends draining. */
   DRAIN(6, Lane.OTHER),
-  /** Move a placement group to another shard, as the catalogue's leader. */
+  /** Moves a placement group to another shard. Sent to the catalogue's leader. */
   MOVE(7, Lane.OTHER),
-  /** Which placement group is where. */
+  /** Returns the shard of each placement group. */
   GROUPS(8, Lane.OTHER),
-  /** Take a snapshot now, as the leader. */
+  /** Takes a snapshot on the leader. */
   SNAPSHOT(9, Lane.OTHER),
-  /** Switch a shard to a behaviour version, as its leader. */
+  /** Switches a shard to a feature version. Sent to its leader. */
   BEHAVIOUR(10, Lane.OTHER),
-  /** What files make up your newest snapshot. */
+  /** Lists the files of the newest snapshot. */
   LIST_SNAPSHOT(11, Lane.OTHER),
-  /** A piece of one of them. */
+  /** Returns a chunk of a snapshot or audit file. */
   FETCH(12, Lane.OTHER),
-  /** A backup of the cluster is whole: note when. */
+  /** Records the time of a completed backup. */
   BACKED_UP(13, Lane.OTHER),
-  /** What do you tell an operator. */
+  /** Returns a report for operators. */
   REPORT(14, Lane.OTHER),
-  /** Let a node go for good from a log, as its leader. */
+  /** Removes a node from a log permanently. Sent to its leader. */
   REMOVE(15, Lane.OTHER),
-  /** You were removed: end. */
+  /** Stops a node that was removed. */
   LEAVE(16, Lane.OTHER),
-  /** Which lost cluster does yours go on for. */
+  /** Returns the id of the cluster that this node's cluster replaced. */
   REPLACES(17, Lane.OTHER),
-  /** Are you there. Builds that do not know the question answer it too, by saying so. */
+  /** A ping. Builds that do not support it respond too, with an error. */
   ALIVE(18, Lane.SHORT),
-  /** Is the process of a log's leader gone for you, too, and how far is your log. */
+  /** Returns the node's log position if it also finds the leader gone. */
   LEADER_GONE(19, Lane.SHORT),
-  /** Take these entries, from the log's leader. */
+  /** Appends the leader's entries. */
   ENTRIES(20, Lane.LOG),
-  /** The log's leader lives, and so far the log is committed. */
+  /** The leader's heartbeat, with its commit index. */
   HEARTBEAT(21, Lane.SHORT),
-  /** Fetch a snapshot: the leader no longer has the entries that you lack. */
+  /** Asks a follower to fetch a snapshot, because the leader has purged entries that it lacks. */
   SNAPSHOT_OFFER(22, Lane.SHORT),
-  /** Do I get your vote. */
+  /** Requests a vote. */
   VOTE(23, Lane.SHORT),
-  /** Ask to be elected now: the leader hands over. */
+  /** Starts an election, for a leadership transfer. */
   STAND(24, Lane.SHORT),
-  /** Confirm that your data directory is empty. Only a node that waits for a cluster responds. */
+  /** Confirms that the data directory is empty. Only a node that waits for a cluster responds. */
   EMPTY(25, Lane.OTHER),
-  /** Write the file of an archive from your own state. */
+  /** Writes an archive's file from the node's own state. */
   STORE_ARCHIVE(26, Lane.OTHER),
-  /** Execute a step of the placement planner, as the log's leader. */
+  /** Executes a step of the placement planner. Sent to the log's leader. */
   PLACE(27, Lane.OTHER),
-  /** Store the region in which a log should be led. */
+  /** Stores the region in which a log should be led. */
   PREFER_REGION(28, Lane.OTHER),
-  /** Do a piece of background work for its coordinator. */
+  /** Runs a piece of background work for its coordinator. */
   DELEGATE(29, Lane.OTHER),
-  /** Add shards, as the catalogue's leader. */
+  /** Adds shards. Sent to the catalogue's leader. */
   ADD_SHARDS(30, Lane.OTHER),
   /** A full backup, during which no group should move, starts or ends. */
   BACKUP_RUNNING(31, Lane.OTHER),
-  /** Describe the added shards that are not active yet. */
+  /** Describes the added shards that are not active yet. */
   PENDING_SHARDS(32, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
@@ -96,7 +96,7 @@ public enum PeerMethod {
     return BY_NUMBER.get(number);
   }
 
-  /** What stands for it on a connection, in every release. */
+  /** The wire code, which never changes between releases. */
   byte number() {
     return number;
   }
@@ -105,7 +105,7 @@ public enum PeerMethod {
     return lane;
   }
 
-  /** Whether a leader sends it all the time. Its answer is taken on the connection's thread. */
+  /** Whether a leader sends it continuously. Its response is handled on the connection's thread. */
   boolean isOfLeader() {
     return this == ENTRIES || this == HEARTBEAT;
   }

@@ -79,13 +79,12 @@ public final class PeerPort implements AutoCloseable {
     older.close();
   }
 
-  /** Refused certificates are told of where they are checked. */
+  /** Logs only at debug level: rejected certificates are logged where they are checked. */
   static void hangUp(ChannelHandlerContext context, Throwable why) {
     LOGGER.debug("The connection from {} failed", context.channel().remoteAddress(), why);
     var _ = context.close();
   }
 
-  /** Reads a caller's greeting. */
   private final class Welcome extends ByteToMessageDecoder {
     private final Future<?> late;
 
@@ -127,7 +126,7 @@ public final class PeerPort implements AutoCloseable {
     }
   }
 
-  /** Answers the calls of one connection, each as soon as it can. */
+  /** Handles the calls of one connection, each as soon as it can. */
   private final class Answers extends SimpleChannelInboundHandler<PeerFrame> {
     private boolean ofLeader;
 

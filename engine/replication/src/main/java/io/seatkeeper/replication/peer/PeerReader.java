@@ -14,32 +14,26 @@ import java.util.function.Function;
 public final class PeerReader {
   private final ByteBuffer in;
 
-  /** A reader from the first field. */
   public PeerReader(byte[] message) {
     this.in = ByteBuffer.wrap(message);
   }
 
-  /** Whether a field follows. */
   public boolean hasMore() {
     return in.hasRemaining();
   }
 
-  /** The next number. */
   public long number() {
     return guarded(buffer -> buffer.getLong());
   }
 
-  /** The next yes or no. */
   public boolean yes() {
     return guarded(buffer -> buffer.get() != 0);
   }
 
-  /** The next text. */
   public String text() {
     return new String(bytes(), StandardCharsets.UTF_8);
   }
 
-  /** The next bytes. */
   public byte[] bytes() {
     int length = length();
     return guarded(
@@ -50,7 +44,6 @@ public final class PeerReader {
         });
   }
 
-  /** The next list. */
   public <T> List<T> list(Function<PeerReader, T> one) {
     int length = length();
     List<T> values = new ArrayList<>(length);

@@ -4,7 +4,6 @@ package io.seatkeeper.replication.peer;
 public final class PeerRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** A refusal with a sentence that says what to do. */
   public PeerRefusedException(String message) {
     super(message);
   }

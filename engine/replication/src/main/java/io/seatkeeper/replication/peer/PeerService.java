@@ -11,34 +11,33 @@ public final class PeerService {
   private final Map<PeerMethod, Handler> handlers = new ConcurrentHashMap<>();
   private volatile Runnable leaderLost = () -> {};
 
-  /** Answers one method. */
   @FunctionalInterface
   public interface Handler {
     /**
-     * Answers a call; a failure with {@link PeerRefusedException} reaches the caller as such.
+     * Handles a call.
      *
-     * @throws PeerRefusedException when the answer is no
+     * @throws PeerRefusedException to reject it; the caller receives the same type, also from a
+     *     failed future
      */
     CompletableFuture<byte[]> handle(byte[] request);
   }
 
-  /** A service that answers whether it is there. */
+  /** Creates a service that handles only pings. */
   public PeerService() {
     handle(PeerMethod.ALIVE, _ -> CompletableFuture.completedFuture(new byte[0]));
   }
 
-  /** Has a method answered. */
   public void handle(PeerMethod method, Handler handler) {
     handlers.put(method, handler);
   }
 
-  /** Answers one method, and takes its time. */
+  /** A handler that may block. */
   @FunctionalInterface
   public interface Work {
     byte[] answer(byte[] request) throws Exception;
   }
 
-  /** Has a method answered on a thread of its own. */
+  /** Registers a handler that runs on its own virtual thread. */
   public void handleAside(PeerMethod method, Work work) {
     handle(
         method,
@@ -56,7 +55,7 @@ public final class PeerService {
                 Thread::startVirtualThread));
   }
 
-  /** Tells whenever a leader's connection to this node ends. The listener must not wait. */
+  /** Sets the listener for the end of a leader's connection to this node. It must not block. */
   public void onLostLeader(Runnable listener) {
     leaderLost = listener;
   }
@@ -65,7 +64,7 @@ public final class PeerService {
     leaderLost.run();
   }
 
-  /** Asks this node itself, as a peer would. */
+  /** Calls this node's own handler, as a peer would. */
   public CompletableFuture<byte[]> ask(PeerMethod method, byte[] request) {
     Handler handler = handlers.get(method);
     if (handler == null) {
@@ -80,7 +79,7 @@ public final class PeerService {
   }
 
   /**
-   * Answers a peer's call, also where its handler fails.
+   * Returns the response frame for a call, even if its handler fails.
    *
    * @param method null for one that this build does not know
    */

@@ -35,7 +35,7 @@ final class PeerThreads implements AutoCloseable {
             (late, _) -> Thread.startVirtualThread(late));
   }
 
-  /** Has a task run unless the thread has ended; whether it will. */
+  /** Submits a task; returns false if the executor has shut down. */
   static boolean offer(Executor thread, Runnable task) {
     try {
       thread.execute(task);
@@ -50,7 +50,7 @@ final class PeerThreads implements AutoCloseable {
     return group.next();
   }
 
-  /** For what may wait. It takes tasks after the end, too. */
+  /** The executor for blocking work. It accepts tasks even after closing. */
   Executor aside() {
     return aside;
   }

@@ -2,11 +2,10 @@ package io.seatkeeper.replication.peer;
 
 /** Carries calls to a peer in the protocol that it speaks. */
 interface PeerTransport {
-  /** Hears what comes back, on the connections' thread. */
+  /** Receives responses, on the connections' thread. */
   interface Listener {
     void heard(PeerFrame answer);
 
-    /** Nothing comes any more. */
     void ended(Throwable why);
   }
 

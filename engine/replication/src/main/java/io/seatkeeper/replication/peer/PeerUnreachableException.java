@@ -20,12 +20,12 @@ public final class PeerUnreachableException extends RuntimeException {
     this.sent = sent;
   }
 
-  /** False when no connection was made: then nothing was carried out. */
+  /** False when no connection was made: then nothing was executed. */
   public boolean wasSent() {
     return sent;
   }
 
-  /** Whether the peer's machine has said that nobody listens at the port. */
+  /** Whether the connection was refused, which means that no process listens on the port. */
   public boolean isRefused() {
     for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException) {

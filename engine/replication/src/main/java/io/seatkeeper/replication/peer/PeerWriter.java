@@ -18,17 +18,14 @@ public final class PeerWriter {
     void run() throws IOException;
   }
 
-  /** Adds a number. */
   public PeerWriter number(long value) {
     return step(() -> out.writeLong(value));
   }
 
-  /** Adds yes or no. */
   public PeerWriter yes(boolean value) {
     return step(() -> out.writeBoolean(value));
   }
 
-  /** Adds a text. */
   public PeerWriter text(String value) {
     return bytes(value.getBytes(StandardCharsets.UTF_8));
   }
@@ -58,7 +55,6 @@ public final class PeerWriter {
     }
   }
 
-  /** The message. */
   public byte[] toBytes() {
     return bytes.toByteArray();
   }

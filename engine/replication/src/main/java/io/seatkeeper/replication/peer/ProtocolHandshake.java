@@ -25,13 +25,12 @@ final class ProtocolHandshake {
   private static final byte[] ANSWER = "SEAT".getBytes(US_ASCII);
   private static final int SETTINGS_TYPE = 4;
 
-  /** What the other end speaks. */
   enum Speech {
     /** More bytes must come. */
     NOT_KNOWN_YET,
     FRAMES,
     GRPC,
-    /** It is no node. */
+    /** Not a Seatkeeper node. */
     OTHER
   }
 
@@ -45,7 +44,7 @@ final class ProtocolHandshake {
     return Unpooled.wrappedBuffer(ANSWER);
   }
 
-  /** What a caller speaks. Takes its greeting away if that is frames. */
+  /** Detects the client's protocol, and consumes its greeting if it uses frames. */
   static Speech ofCaller(ByteBuf in) {
     int same = sameBytes(in, CALL);
     if (same == CALL.length) {
@@ -58,7 +57,7 @@ final class ProtocolHandshake {
     return same >= HTTP2.length ? Speech.GRPC : Speech.OTHER;
   }
 
-  /** What the one speaks who was called. Takes its answer away if that is frames. */
+  /** Detects the server's protocol, and consumes its greeting if it uses frames. */
   static Speech ofCalled(ByteBuf in) {
     if (in.readableBytes() < ANSWER.length) {
       return Speech.NOT_KNOWN_YET;

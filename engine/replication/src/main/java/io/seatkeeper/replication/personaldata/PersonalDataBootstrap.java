@@ -44,7 +44,7 @@ public final class PersonalDataBootstrap {
         .anyMatch(each -> catalogue.paper(each.workspace(), NAME) != null);
   }
 
-  /** What the catalogue says of it. */
+  /** The catalogue's record of the log's initial voters. */
   private record Found(
       @Nullable String workspace, long revision, @Nullable InitialVoters members) {}
 
@@ -72,8 +72,8 @@ public final class PersonalDataBootstrap {
   }
 
   /**
-   * The first word counts where two leaders wrote one each. A cluster that began with a backup
-   * finds the word of the one that was backed up, and writes its own in its place.
+   * The first record counts where two leaders wrote one each. A restored cluster finds the record
+   * of the one that was backed up, and replaces it.
    */
   private Found look(ShardView view) {
     List<WorkspaceView> workspaces = view.workspaces();

@@ -26,7 +26,7 @@ public record PersonalDataChange(
         workspace, kind, key, revision, endsWallMillis, Bytes.copyOf(bytes));
   }
 
-  /** Forgets a record; nothing happens where there is none. */
+  /** Erases a record, if it exists. */
   public static PersonalDataChange forget(
       String workspace, String kind, String key, long revision) {
     return new PersonalDataChange(workspace, kind, key, revision, 0, Bytes.EMPTY);

@@ -20,12 +20,12 @@ import java.util.List;
  * this log can use the same command path as the sales logs.
  */
 sealed interface PersonalDataCommand {
-  /** The name of the papers that carry commands. */
+  /** The name of the documents that carry commands. */
   String CARRIER = "people";
 
   int FORMAT = 1;
 
-  /** Stores and forgets records, all of them or none. */
+  /** Stores and erases records atomically. */
   record Change(List<PersonalDataChange> changes) implements PersonalDataCommand {
     public Change {
       changes = List.copyOf(changes);
@@ -33,16 +33,15 @@ sealed interface PersonalDataCommand {
   }
 
   /**
-   * Fills the log, so that the file is closed which has what is to be forgotten.
+   * Pads the log, to close the segment that holds erased data.
    *
-   * @param first whether it begins anew
+   * @param first whether it starts a round of padding
    */
   record Fill(boolean first, int bytes) implements PersonalDataCommand {}
 
-  /** The log was filled: what was in it before that has to leave every disk. */
+  /** Ends the padding: everything before it must be purged from every disk. */
   record Filled() implements PersonalDataCommand {}
 
-  /** The request that carries a command. */
   default Request request() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream to = new DataOutputStream(bytes)) {
@@ -76,7 +75,7 @@ sealed interface PersonalDataCommand {
   }
 
   /**
-   * The command that a paper carries.
+   * The command that a document carries.
    *
    * @throws UnknownFormatException when a newer build wrote it
    * @throws UnreadableException when it is none

@@ -39,12 +39,12 @@ public final class PersonalDataLog implements AutoCloseable {
   private static final long SOON_MILLIS = 100;
   private static final Duration LATEST = Duration.ofSeconds(10);
 
-  /** For so long a node answers that has not heard what it has to forget. */
+  /** The time for which a node serves data without confirming that it knows all erasures. */
   private static final Duration TRUSTED = Duration.ofMinutes(10);
 
   private static final long LOOK_AGAIN_NANOS = Duration.ofMinutes(2).toNanos();
 
-  /** A disk that is not clean after so many snapshots needs the log to be filled once more. */
+  /** If the disk is not clean after this many snapshots, the log is padded again. */
   private static final int MAX_STEPS = 20;
 
   private static final long CALM_MILLIS = 60_000;
@@ -65,8 +65,8 @@ public final class PersonalDataLog implements AutoCloseable {
   private volatile boolean trusted;
 
   /**
-   * @param forgetMillis how long something may stay on a disk that is to be forgotten
-   * @param entryBytes how large an entry of the log may be
+   * @param forgetMillis the maximum time that erased data stays on a disk
+   * @param entryBytes the maximum size of a log entry
    */
   public PersonalDataLog(
       Replica replica,
@@ -88,7 +88,7 @@ public final class PersonalDataLog implements AutoCloseable {
     task.start();
   }
 
-  /** Whether this node answers about people now. */
+  /** Whether this node serves personal data now. */
   public boolean isOpen() {
     return trusted && lease.isValid() && replica.shard().status().ready();
   }
@@ -99,9 +99,9 @@ public final class PersonalDataLog implements AutoCloseable {
   }
 
   /**
-   * Stores and forgets records, all of them or none.
+   * Stores and erases records atomically.
    *
-   * @return as {@link Shard#submit}; refused with {@code PAPER_CHANGED} when a revision is not the
+   * @return as {@link Shard#submit}; rejected with {@code PAPER_CHANGED} when a revision is not the
    *     one that was named
    */
   public CompletableFuture<Reply> change(List<PersonalDataChange> changes) {
@@ -111,9 +111,9 @@ public final class PersonalDataLog implements AutoCloseable {
   }
 
   /**
-   * Reads what is kept, between two entries of the log. No view may be kept past the call.
+   * Reads the data between two log entries. No view may be kept past the call.
    *
-   * @throws ShardUnavailableException while this node does not answer about people
+   * @throws ShardUnavailableException while this node does not serve personal data
    */
   public <T> T read(Function<? super PersonalDataView, ? extends T> reader) {
     if (!isOpen()) {
@@ -122,7 +122,7 @@ public final class PersonalDataLog implements AutoCloseable {
     return replica.shard().readLog(view -> reader.apply(PersonalDataView.of(view)));
   }
 
-  /** Waits until {@link #read} shows what a reply told of. */
+  /** Waits until {@link #read} reflects a reply. */
   public CompletableFuture<Void> await(Reply reply, Duration bound) {
     return replica.shard().await(reply.token(), bound);
   }
@@ -173,7 +173,7 @@ public final class PersonalDataLog implements AutoCloseable {
     }
   }
 
-  /** Takes a step towards a disk without what is to be forgotten, if there is one to take. */
+  /** Takes the next step, if any, towards purging erased data from the disk. */
   private void clean(long askedNanos, PeerLivenessWindow sinceAsked)
       throws InterruptedException, ExecutionException, IOException {
     long cleanFrom = replica.shard().readLog(view -> PersonalDataView.of(view).cleanFrom());
@@ -215,7 +215,7 @@ public final class PersonalDataLog implements AutoCloseable {
     replica.shard().submit(new Filled().request()).get();
   }
 
-  /** What it waits for is answered when the log closes. */
+  /** Does not wait: the task's pending requests complete when the log closes. */
   @Override
   public void close() {
     task.cancel();

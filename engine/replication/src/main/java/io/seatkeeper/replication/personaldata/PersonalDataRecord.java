@@ -13,7 +13,7 @@ import io.seatkeeper.core.command.Bytes;
 public record PersonalDataRecord(
     String workspace, String kind, String key, long revision, long endsWallMillis, Bytes bytes) {
 
-  /** What a record is found by, in the order of workspaces, kinds, keys. */
+  /** A record's identifier, ordered by workspace, kind and key. */
   public record Name(String workspace, String kind, String key) implements Comparable<Name> {
     @Override
     public int compareTo(Name other) {

@@ -62,7 +62,6 @@ final class PersonalDataSnapshot {
         });
   }
 
-  /** Writes the fields of a frame. */
   @FunctionalInterface
   private interface Fields {
     void writeTo(DataOutputStream to) throws IOException;

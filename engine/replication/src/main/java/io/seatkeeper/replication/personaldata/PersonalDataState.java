@@ -34,15 +34,14 @@ import org.jspecify.annotations.Nullable;
  * listeners.
  */
 public final class PersonalDataState implements ReplicatedState {
-  /** How large a record may be. */
   public static final int RECORD_BYTES = 256 * 1024;
 
-  /** How much all of them may have: each node has them in memory, and in each snapshot. */
+  /** Limited because each node holds all records in memory and in each snapshot. */
   public static final long ALL_BYTES = 256L * 1024 * 1024;
 
   public static final int RECORDS = 2_000_000;
 
-  /** How many commands back a checkpoint may look. */
+  /** The number of past commands whose hashes a checkpoint can be verified against. */
   private static final int REACH = 1 << 12;
 
   public static final Factory FACTORY =
@@ -68,7 +67,7 @@ public final class PersonalDataState implements ReplicatedState {
   private final long[] pastHashes = new long[REACH];
   private long firstPosition;
 
-  /** How far the log is, and what of it has to leave the disks. */
+  /** The log's position, and the progress of purging. */
   static final class Progress {
     long index;
     long position;
@@ -76,16 +75,16 @@ public final class PersonalDataState implements ReplicatedState {
     long wallMillis;
     int behaviour = VersionedFeature.PEOPLE.since();
 
-    /** Where the log begins to be filled; 0 while it is not. */
+    /** The index at which the current padding began; 0 for none. */
     long fillsFrom;
 
     /** Nothing that is older than this entry may be on a disk. */
     long cleanFrom;
 
-    /** Since when there is something in the log that is to leave the disks; 0 for nothing. */
+    /** The time of the oldest change that is still to be purged; 0 for none. */
     long usedSinceWallMillis;
 
-    /** The same of what came since the log began to be filled. */
+    /** The same for changes since the padding began. */
     long usedSinceFillWallMillis;
 
     private void used() {
@@ -171,7 +170,7 @@ public final class PersonalDataState implements ReplicatedState {
     };
   }
 
-  /** The refusal names the kind only: it goes through texts that others keep. */
+  /** A rejection names only the record's kind, because its text may be stored elsewhere. */
   private @Nullable Refused check(List<PersonalDataChange> changes) {
     long bytes = table.bytes();
     for (PersonalDataChange change : changes) {

@@ -51,7 +51,7 @@ final class PersonalDataTable {
     return true;
   }
 
-  /** Forgets what has ended by a time; whether there was anything. */
+  /** Removes the records that have expired; returns whether there were any. */
   boolean end(long wallMillis) {
     boolean any = false;
     while (nextEndWallMillis() <= wallMillis) {
@@ -60,7 +60,7 @@ final class PersonalDataTable {
     return any;
   }
 
-  /** When the next record goes; {@link Long#MAX_VALUE} when none does. */
+  /** The next expiry; {@link Long#MAX_VALUE} for none. */
   long nextEndWallMillis() {
     return ending.isEmpty() ? Long.MAX_VALUE : ending.first().endsWallMillis();
   }
@@ -92,7 +92,6 @@ final class PersonalDataTable {
     return records.size();
   }
 
-  /** Bytes of all records. */
   long bytes() {
     return bytes;
   }

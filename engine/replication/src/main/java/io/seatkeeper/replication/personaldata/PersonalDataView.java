@@ -42,7 +42,6 @@ public final class PersonalDataView implements StateMachineProgressView {
     return state.table().size();
   }
 
-  /** The bytes of all records. */
   public long bytes() {
     return state.table().bytes();
   }
@@ -52,7 +51,7 @@ public final class PersonalDataView implements StateMachineProgressView {
     return state.progress().cleanFrom;
   }
 
-  /** Since when there is something in the log that is to leave the disks; 0 for nothing. */
+  /** The time of the oldest change that is still to be purged; 0 for none. */
   long usedSinceWallMillis() {
     return state.progress().usedSinceWallMillis;
   }
@@ -97,7 +96,7 @@ public final class PersonalDataView implements StateMachineProgressView {
     return Long.MAX_VALUE;
   }
 
-  /** The leader writes an entry at that time, with which the record goes. */
+  /** The leader writes an entry at that time, which expires the record. */
   @Override
   public long nextOpeningWallMillis() {
     return state.table().nextEndWallMillis();

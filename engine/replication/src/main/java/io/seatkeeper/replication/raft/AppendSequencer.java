@@ -25,7 +25,6 @@ final class AppendSequencer {
   private final RaftServer server;
   private final Map<RaftGroupId, Log> logs = new ConcurrentHashMap<>();
 
-  /** What is under way to one log. */
   private static final class Log {
     private final RaftServer.Division division;
     private CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
@@ -76,9 +75,9 @@ final class AppendSequencer {
   }
 
   /**
-   * Entries that come again once they are committed here are what the leader has. The library says
-   * that they do not fit, so where no later ones come, the leader never hears that this node has
-   * them, and hands it no leadership.
+   * Reports success for resent entries that are already committed here. Ratis reports an
+   * inconsistency, so without later entries the leader would never learn that this node has them,
+   * and never transfer leadership to it.
    */
   private static AppendEntriesReplyProto agreed(
       AppendEntriesReplyProto reply, long last, RaftServer.Division division) {
@@ -93,9 +92,9 @@ final class AppendSequencer {
   }
 
   /**
-   * A leader names no entry before those that follow this node's snapshot. If they come again after
-   * a later snapshot, the library fails on them, each time. Given any entry before, it says that it
-   * has them, and does not look at that one.
+   * A leader omits the previous entry for entries that follow this node's snapshot. If they are
+   * resent after a later snapshot, Ratis fails on them every time. Given any previous entry, it
+   * reports that it has them, without checking that one.
    */
   private static AppendEntriesRequestProto withPrevious(
       AppendEntriesRequestProto request, RaftServer.Division division) {
@@ -125,8 +124,7 @@ final class AppendSequencer {
   }
 
   /**
-   * What comes again before its first copy is written says only that the leader lives: the leader
-   * sends it once more.
+   * Treats entries whose first copy is still being written as a heartbeat; the leader resends them.
    */
   private CompletableFuture<AppendEntriesReplyProto> withoutEntries(
       AppendEntriesRequestProto request) throws IOException {

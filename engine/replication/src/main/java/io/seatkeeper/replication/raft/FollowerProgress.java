@@ -17,7 +17,7 @@ final class FollowerProgress {
   static final int MAX_UNDER_WAY = 8;
   private static final long LONGEST_PAUSE_MILLIS = 200;
 
-  /** After a failure, a follower that is silent for so long gets only heartbeats. */
+  /** After a failure, a follower that is silent for this long gets only heartbeats. */
   private static final long GONE_MILLIS = 3_000;
 
   private final FollowerInfo follower;
@@ -32,7 +32,7 @@ final class FollowerProgress {
   private boolean pausedAnew;
 
   /**
-   * A request that has left.
+   * A request that was sent.
    *
    * @param first the index of its first entry, as {@code last} of its last; -1 for a heartbeat
    */
@@ -47,7 +47,7 @@ final class FollowerProgress {
     this.nanoTime = nanoTime;
   }
 
-  /** Whether entries or the offer of a snapshot may leave now. */
+  /** Whether entries or a snapshot offer may be sent now. */
   boolean mayGoOn() {
     paused &= pausedUntilNanos - nanoTime.getAsLong() > 0;
     boolean gone =
@@ -59,18 +59,18 @@ final class FollowerProgress {
     return underWay > 0;
   }
 
-  /** Whether the follower has taken all that was sent. */
+  /** Whether the follower has acknowledged everything that was sent. */
   boolean isAtRest() {
     return fits && underWay == 0;
   }
 
-  /** When to ask again whether it may go on; never where no pause has kept it from that. */
+  /** The remaining backoff; {@link Long#MAX_VALUE} if not paused. */
   long pauseMillis() {
     long leftNanos = pausedUntilNanos - nanoTime.getAsLong();
     return paused ? 1 + TimeUnit.NANOSECONDS.toMillis(Math.max(0, leftNanos)) : Long.MAX_VALUE;
   }
 
-  /** Whether a pause has begun since this was asked last: somebody must wake up at its end. */
+  /** Whether a backoff has begun since the last call, so that a thread must wake at its end. */
   boolean isPausedAnew() {
     boolean anew = pausedAnew;
     pausedAnew = false;
@@ -90,9 +90,9 @@ final class FollowerProgress {
   }
 
   /**
-   * The follower has agreed, and has the log on its disk up to an index.
+   * Records that the follower has the log on disk up to an index.
    *
-   * @return whether that is more than was known
+   * @return whether its match index advanced
    */
   boolean taken(Sent sent, long matchIndex) {
     if (matchIndex < sent.last()) {
@@ -110,7 +110,7 @@ final class FollowerProgress {
     return more;
   }
 
-  /** Nobody knows what became of a request: its entries are sent again. */
+  /** The request's outcome is unknown, so its entries are sent again. */
   void lost(Sent sent) {
     if (sent.hasEntries() && sent.round() == round) {
       beginRound(Math.max(sent.first(), follower.getMatchIndex() + 1));
@@ -118,7 +118,7 @@ final class FollowerProgress {
     }
   }
 
-  /** The follower's log does not end where the request took it to. */
+  /** The follower's log does not match the request's previous entry. */
   void doesNotFit(Sent sent, long nextIndex) {
     if (sent.round() == round) {
       beginRound(nextIndex);

@@ -24,7 +24,7 @@ final class InitialRaftConfiguration {
 
   private InitialRaftConfiguration() {}
 
-  /** Makes the directory, as a whole or not at all; leaves one that is there as it is. */
+  /** Creates the directory atomically, unless it exists. */
   static void write(Path raft, RaftGroupId log, List<RaftPeer> members) throws IOException {
     String name = log.getUuid().toString();
     Path place = raft.resolve(name);
@@ -50,7 +50,7 @@ final class InitialRaftConfiguration {
     DurableFiles.rename(next, place);
   }
 
-  /** As the library notes members: the first leader's first entry, 0, names the same. */
+  /** The members in Ratis's format. The first leader's entry 0 lists the same ones. */
   private static byte[] entry(List<RaftPeer> members) {
     return LogEntryProto.newBuilder()
         .setIndex(0)

@@ -29,7 +29,7 @@ final class JoiningVoterActivator {
 
   private JoiningVoterActivator() {}
 
-  /** To be called before a question for a vote is answered. */
+  /** Call this before responding to a vote request. */
   static void begin(RaftServer server, RequestVoteRequestProto question) throws IOException {
     RaftRpcRequestProto head = question.getServerRequest();
     RaftPeerId asker = RaftPeerId.valueOf(head.getRequestorId());
@@ -61,7 +61,7 @@ final class JoiningVoterActivator {
     }
   }
 
-  /** What a leader says first to whom it has taken in, without entries. */
+  /** The empty append request with which a leader activates a new member. */
   private static AppendEntriesRequestProto firstWord(
       RaftRpcRequestProto head, RaftPeerId leader, long term) {
     return AppendEntriesRequestProto.newBuilder()

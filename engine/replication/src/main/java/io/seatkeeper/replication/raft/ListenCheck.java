@@ -27,10 +27,10 @@ public final class ListenCheck implements AutoCloseable {
   }
 
   /**
-   * Takes an address; waits for a port that a killed node has left.
+   * Binds an address, waiting for a killed node's port to be released.
    *
-   * @param port 0 for any: then the host alone counts
-   * @param settings what an operator would correct
+   * @param port 0 to check only the host
+   * @param settings the settings to name in the error message
    * @throws ListenException when it cannot be listened on
    */
   public void take(String host, int port, String settings) throws ListenException {
@@ -71,7 +71,7 @@ public final class ListenCheck implements AutoCloseable {
     }
   }
 
-  /** By trying: the system's own words differ by language. */
+  /** Probes for the cause, because the system's error messages are localised. */
   private static String reason(InetSocketAddress address) {
     if (address.isUnresolved()) {
       return "the host name cannot be resolved";

@@ -51,7 +51,7 @@ final class LogReplicator extends LogAppenderBase {
   private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
   private final Semaphore wakes = new Semaphore(0);
 
-  /** Guards the progress. Only the own thread waits for it. */
+  /** Guards the progress. Only the replicator's thread blocks on it. */
   private final ReentrantLock turn = new ReentrantLock();
 
   private volatile boolean begun;
@@ -78,7 +78,7 @@ final class LogReplicator extends LogAppenderBase {
     staging.begin();
   }
 
-  /** The only voter leads without asking, and tells its term with the first entries. */
+  /** A sole voter leads without requesting votes, so its first entries announce its term. */
   @Override
   public void run() throws InterruptedException, IOException {
     steps.beforeTerm(getServer().getGroup().getGroupId(), getServer().getInfo().getCurrentTerm());
@@ -98,7 +98,7 @@ final class LogReplicator extends LogAppenderBase {
     }
   }
 
-  /** Does all that is to be done now; how long nothing more will be. */
+  /** Does all work that is due; returns the milliseconds until more is. */
   private long takeTurn() throws IOException {
     turn.lock();
     try {
@@ -117,13 +117,13 @@ final class LogReplicator extends LogAppenderBase {
     }
   }
 
-  /** Has the follower hear that the log is committed up to an index, if no entry tells it so. */
+  /** Sends the commit index to the follower, unless an entry will carry it. */
   void tellCommitted(long index) {
     commitToTell = index;
     hurry(false);
   }
 
-  /** Does on this thread what needs no waiting, and wakes the own thread for the rest. */
+  /** Does the non-blocking work inline, and wakes the replicator's thread for the rest. */
   private void hurry(boolean withAnswers) {
     boolean done = false;
     if (begun && isRunning() && turn.tryLock()) {
@@ -258,7 +258,7 @@ final class LogReplicator extends LogAppenderBase {
     }
   }
 
-  /** Has an answer, or the lack of one, taken in its turn. */
+  /** Queues a call's response or failure, to be handled under the lock. */
   private <A> void await(CompletableFuture<A> call, Consumer<A> answered, Runnable lost) {
     var _ =
         call.whenComplete(
@@ -279,8 +279,8 @@ final class LogReplicator extends LogAppenderBase {
   }
 
   /**
-   * The library would tell a follower for ever to take a snapshot where the follower has one that
-   * ends right before the first entry of this log: the entry before is nowhere, and not needed.
+   * Ratis would offer a snapshot indefinitely to a follower whose own ends just before this log's
+   * first entry. The previous entry no longer exists, but is not needed.
    */
   @Override
   public boolean shouldInstallSnapshot(boolean hasSnapshot) {

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record MemberNetwork(
     ClusterConfig cluster, PeerChannels peers, PeerService service, @Nullable PeerTls tls) {
 
-  /** Begins to listen. */
   PeerPort listen() throws IOException {
     String host = cluster.listenHost();
     return new PeerPort(

@@ -43,7 +43,7 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
   private volatile @Nullable PeerPort port;
 
   /**
-   * @param logs the names of all that this node may have
+   * @param logs the names of all logs that this node may have
    */
   MemberTransport(
       MemberNetwork network, VoteSendPreconditions steps, Map<RaftGroupId, String> logs) {
@@ -62,7 +62,7 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
     return calls;
   }
 
-  /** Tells the followers of a log that this node leads that it is committed up to an index. */
+  /** Sends the commit index to the followers of a log that this node leads. */
   void tellCommitted(RaftGroupId log, long index) {
     sendersOf(log).forEach(sender -> sender.tellCommitted(index));
   }

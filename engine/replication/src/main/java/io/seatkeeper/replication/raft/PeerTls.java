@@ -29,9 +29,9 @@ public final class PeerTls implements AutoCloseable {
   /**
    * Reads the node's files.
    *
-   * @param cluster null for a node that is alone
+   * @param cluster null for a standalone node
    * @return null for plain text
-   * @throws NodeStartException when they are not what is needed, in a sentence
+   * @throws NodeStartException when the files are invalid
    */
   public static @Nullable PeerTls open(@Nullable ClusterConfig cluster) {
     TlsFiles files = cluster == null ? null : cluster.tls();
@@ -45,22 +45,19 @@ public final class PeerTls implements AutoCloseable {
     }
   }
 
-  /** For the connections that others make. */
   public SslContext server() {
     return GrpcUtil.buildSslContextForServer(configuration);
   }
 
-  /** For the connections that this node makes. */
   public SslContext client() {
     return GrpcUtil.buildSslContextForClient(configuration);
   }
 
-  /** Until when the node's certificate is valid. */
   public Instant notAfter() {
     return certificates.notAfter();
   }
 
-  /** When the first certificate in use expires, authorities included. */
+  /** The earliest expiry among the certificates in use, including the CAs'. */
   public Instant firstExpiry() {
     return certificates.firstExpiry();
   }

@@ -27,13 +27,11 @@ final class PortReleaseWaiter {
 
   private PortReleaseWaiter() {}
 
-  /** What happens before the port is tried again. */
   @FunctionalInterface
   interface Pause {
     void take() throws InterruptedException, IOException;
   }
 
-  /** What programs do. */
   static void sleep() throws InterruptedException {
     TimeSource.SYSTEM.sleep(Duration.ofMillis(PAUSE_MILLIS));
   }
@@ -41,7 +39,7 @@ final class PortReleaseWaiter {
   /**
    * Listens on a port of this machine that was in use a moment ago.
    *
-   * @param refusal what is thrown when a program answers there, or none does for ten seconds
+   * @param refusal thrown if a program responds there, or the port stays in use for ten seconds
    */
   static ServerSocket listen(InetSocketAddress address, IOException refusal, Pause pause)
       throws IOException {
@@ -68,9 +66,8 @@ final class PortReleaseWaiter {
     throw refusal;
   }
 
-  /** Who takes connections to the port. */
   private enum Listener {
-    /** Nobody, or nobody any more: if it cannot be had now, this user may not listen there. */
+    /** Nothing listens: if binding still fails, this user lacks the permission. */
     NONE,
     /** The sockets of a killed process still take connections, but nobody reads them. */
     SILENT,

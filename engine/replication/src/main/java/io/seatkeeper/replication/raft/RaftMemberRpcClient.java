@@ -28,7 +28,7 @@ public final class RaftMemberRpcClient {
   /** Entries wait for the follower's disk, and may be megabytes on a slow line. */
   private static final long ENTRIES_MILLIS = 30_000;
 
-  /** Entries that wait so long for a member who is back were sent while it was away. */
+  /** When a member returns, entries pending for this long were sent while it was unreachable. */
   private static final long DEAD_MILLIS = 1_000;
 
   private final PeerChannels peers;
@@ -38,13 +38,15 @@ public final class RaftMemberRpcClient {
     this.peers = peers;
   }
 
-  /** Notes where a log says that members are. What a member has said itself counts more. */
+  /**
+   * Adds addresses from a log's configuration. A member's self-reported address takes precedence.
+   */
   void know(Collection<RaftPeer> members) {
     members.forEach(member -> addresses.putIfAbsent(member.getId(), member.getAddress()));
   }
 
   /**
-   * A member has said where it is now.
+   * Records a member's self-reported address.
    *
    * @param wasSilent whether nothing had come from it for a while: entries that were sent meanwhile
    *     are sent again, over a new connection
@@ -60,7 +62,7 @@ public final class RaftMemberRpcClient {
     peers.prepare(member.getAddress());
   }
 
-  /** Sends a message to whom its head names. */
+  /** Sends a message to the member that its header names. */
   <A> CompletableFuture<A> call(
       PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> answers) {
     RaftPeerId member = RaftPeerId.valueOf(head.getReplyId());
@@ -75,7 +77,6 @@ public final class RaftMemberRpcClient {
         .thenApply(bytes -> read(answers, bytes));
   }
 
-  /** The same, and waits for the answer. */
   <A> A ask(PeerMethod method, RaftRpcRequestProto head, MessageLite message, Parser<A> answers)
       throws IOException {
     try {
@@ -88,7 +89,6 @@ public final class RaftMemberRpcClient {
     }
   }
 
-  /** A message from its bytes. */
   static <M> M read(Parser<M> parser, byte[] bytes) {
     try {
       return parser.parseFrom(bytes);

@@ -2,27 +2,24 @@ package io.seatkeeper.replication.raft;
 
 /** A Raft library metric of one of this node's logs. */
 public sealed interface RaftMetric {
-  /** The shard whose log it is of. */
   String shard();
 
   /** Its name, words joined by underscores, the unit last. */
   String name();
 
-  /** What it tells, in a line. */
+  /** The help text. */
   String meaning();
 
-  /** Something that rises and falls. */
+  /** A gauge. */
   record Level(String shard, String name, String meaning, double value) implements RaftMetric {}
 
-  /** Something that only rises while the node runs. */
+  /** A counter, which starts at zero with the process. */
   record Tally(String shard, String name, String meaning, long count) implements RaftMetric {}
 
   /**
-   * How long something takes.
+   * A latency summary.
    *
-   * @param count how often it was done
    * @param medianSeconds of the last few minutes
-   * @param p99Seconds 99 of 100 took no longer
    */
   record Timing(
       String shard,

@@ -26,38 +26,38 @@ import org.jspecify.annotations.Nullable;
 public final class RaftMetricsReader {
   private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A meter that is shown, under a name of ours. */
+  /** Maps a Ratis metric to its exported name. */
   private record Shown(String component, String metric, String name, String meaning) {}
 
   private static final List<Shown> SHOWN =
       List.of(
-          log("syncTime", "log_sync_seconds", "One fsync of the log"),
-          log("flushTime", "log_flush_seconds", "A flush of the log, its fsync included"),
-          log("appendEntryLatency", "log_append_seconds", "An entry, from its append to the disk"),
-          log("queueingDelay", "log_queueing_seconds", "How long log work waits for its thread"),
-          log("purgeLog", "log_purge_seconds", "Purging old segments"),
-          log("flushCount", "log_flushes", "Flushes of the log"),
+          log("syncTime", "log_sync_seconds", "Log fsync latency"),
+          log("flushTime", "log_flush_seconds", "Log flush latency, including fsync"),
+          log("appendEntryLatency", "log_append_seconds", "Latency from log append to disk"),
+          log("queueingDelay", "log_queueing_seconds", "Queueing delay of log I/O tasks"),
+          log("purgeLog", "log_purge_seconds", "Duration of log purges"),
+          log("flushCount", "log_flushes", "Log flushes"),
           log("appendEntryCount", "log_appended_entries", "Entries appended to the log"),
-          log("configLogEntryCount", "log_membership_entries", "Entries with a list of members"),
-          log("cacheHitCount", "log_cache_hits", "Entries read from memory for a follower"),
-          log("cacheMissCount", "log_cache_misses", "Entries read from disk for a follower"),
+          log("configLogEntryCount", "log_membership_entries", "Membership configuration entries"),
+          log("cacheHitCount", "log_cache_hits", "Log entry cache hits"),
+          log("cacheMissCount", "log_cache_misses", "Log entry cache misses"),
           log("dataQueueSize", "log_queue_entries", "Entries waiting to be written"),
-          log("syncBatchSize", "log_sync_entries", "Entries that the last fsync made durable"),
+          log("syncBatchSize", "log_sync_entries", "Entries in the last fsync batch"),
           log("openSegmentSizeInBytes", "log_open_segment_bytes", "Size of the open segment"),
           log("closedSegmentsNum", "log_closed_segments", "Closed segments not purged yet"),
-          log("closedSegmentsSizeInBytes", "log_closed_segments_bytes", "Their size"),
+          log("closedSegmentsSizeInBytes", "log_closed_segments_bytes", "Size of closed segments"),
           server(
               "follower_append_entry_latency",
               "follower_append_seconds",
-              "Answering a leader's message as its follower"),
+              "Append request latency on this follower"),
           server("numPendingRequestInQueue", "pending_entries", "Entries not committed yet"),
-          server("retryCacheEntryCount", "retry_cache_entries", "Entries in the library's memory"),
-          server("numInstallSnapshot", "snapshot_installs", "Snapshots taken over from a leader"),
+          server("retryCacheEntryCount", "retry_cache_entries", "Entries in the retry cache"),
+          server("numInstallSnapshot", "snapshot_installs", "Snapshots installed from a leader"),
           server(
-              "numResourceLimitHits", "limit_hits", "Entries refused by the library's own bounds"),
-          election("electionCount", "elections", "Elections this node stood for"),
-          election("timeoutCount", "election_timeouts", "Times this node missed its leader"),
-          election("electionTime", "election_seconds", "An election that this node stood for"));
+              "numResourceLimitHits", "limit_hits", "Entries rejected by resource limits"),
+          election("electionCount", "elections", "Elections started by this node"),
+          election("timeoutCount", "election_timeouts", "Election timeouts on this node"),
+          election("electionTime", "election_seconds", "Duration of this node's elections"));
 
   private final Map<String, String> shards = new HashMap<>();
 
@@ -80,7 +80,7 @@ public final class RaftMetricsReader {
     return new Shown("leader_election", metric, name, meaning);
   }
 
-  /** What the meters show now; those that the library has not made yet are missing. */
+  /** The current values, without the metrics that Ratis has not created yet. */
   public List<RaftMetric> read() {
     List<RaftMetric> meters = new ArrayList<>();
     // The library keeps one set for the whole process: others' nodes are in it too.

@@ -66,10 +66,9 @@ public final class RaftNode implements AutoCloseable {
   /**
    * Makes the server; {@link #start} opens its logs.
    *
-   * @param directory whose node it is, and where its logs are
-   * @param network null for a node that is alone for good
+   * @param network null for a standalone node
    * @param stateMachines by group name; null for a log that the node does not have
-   * @param voteSteps what else must be done before a vote leaves, after it is on the disk
+   * @param voteSteps further steps to run after a vote is durable and before it is sent
    */
   public static RaftNode create(
       DataDirectory directory,
@@ -151,7 +150,7 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** Before the logs are opened, and in an operator's words. */
+  /** Fails before the logs are opened, with a message for the operator. */
   private static void requirePort(ClusterConfig cluster) {
     try (ListenCheck check = new ListenCheck()) {
       check.take(cluster.listenHost(), cluster.port(), "'cluster.address' or 'cluster.listen'");
@@ -160,14 +159,14 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** The way to the other members, for a cluster's node. */
+  /** Not available on a standalone node. */
   public RaftMemberRpcClient members() {
     return Objects.requireNonNull(transport).calls();
   }
 
   /**
-   * Tells followers at once how far a log is committed, where no entry follows that would. The next
-   * heartbeat may be a quarter of a second away.
+   * Sends the commit index to followers at once if no entry will carry it. The next heartbeat may
+   * be a quarter of a second away.
    */
   public void tellCommitted(RaftGroupId log, long index) {
     if (transport != null) {
@@ -175,12 +174,11 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** How often this node has asked others for their votes in a log. */
   public long votesAskedFor(String name) {
     return votes.questions(groupId(name));
   }
 
-  /** This node as the others are to know it. */
+  /** This node's id and advertised address. */
   public RaftPeer self() {
     return peer(peerId(identity).toString(), cluster == null ? NO_ADDRESS : cluster.address());
   }
@@ -222,7 +220,7 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /** Closes the logs on a thread of its own: those of a node that breaks may take long, or fail. */
+  /** Closes the logs on another thread, because on a failed node that may hang or throw. */
   public void closeElsewhere() {
     Thread.ofPlatform()
         .name("log-closer")

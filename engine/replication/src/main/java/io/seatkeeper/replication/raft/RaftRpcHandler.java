@@ -43,7 +43,7 @@ final class RaftRpcHandler implements AutoCloseable {
   private final Map<RaftGroupId, ExecutorService> threads = new HashMap<>();
 
   /**
-   * @param logs the names of all that this node may have
+   * @param logs the names of all logs that this node may have
    */
   RaftRpcHandler(RaftServer server, VoteSendPreconditions steps, Map<RaftGroupId, String> logs) {
     this.server = server;
@@ -66,10 +66,10 @@ final class RaftRpcHandler implements AutoCloseable {
   }
 
   /**
-   * The log that a message is about, if it is meant for this node.
+   * Returns a message's log, and rejects messages that are meant for another node.
    *
-   * <p>Others come here when this node stands where another one stood that has lost its data. The
-   * library answers whatever arrives: the lost voter would look alive, and never be replaced.
+   * <p>Those arrive when this node has the address of one that lost its data. Ratis responds to
+   * anything, so the lost voter would look alive and never be replaced.
    */
   private RaftGroupId ownLog(RaftRpcRequestProto head) {
     RaftGroupId log = RaftGroupId.valueOf(head.getRaftGroupId().getId());
@@ -94,10 +94,9 @@ final class RaftRpcHandler implements AutoCloseable {
   }
 
   /**
-   * A leader whose entries do not fit is told where this log goes on. When a snapshot came in the
-   * place of older entries while the node did not run, the library asks for what is before it,
-   * which the leader knows to be there since long: the two would say the same to each other for
-   * ever.
+   * Corrects the next index in an inconsistency reply. If a snapshot replaced older entries while
+   * the node was stopped, Ratis asks for entries before it, which the leader knows to be
+   * replicated. The two would repeat that exchange indefinitely.
    */
   private AppendEntriesReplyProto corrected(RaftGroupId log, AppendEntriesReplyProto reply) {
     return reply.getResult() == AppendResult.INCONSISTENCY
@@ -106,9 +105,8 @@ final class RaftRpcHandler implements AutoCloseable {
   }
 
   /**
-   * Where a log that lacks an entry goes on: after the snapshot that it was opened with, if that
-   * shows the entry. One that was fetched since does not count before the library has put it in the
-   * log's place: its leader would take it to be there, and not tell of it again.
+   * Skips past the log's snapshot if that covers the missing index. A fetched snapshot counts only
+   * once Ratis has installed it; otherwise the leader would stop offering it.
    */
   private long wanted(RaftGroupId group, long index) {
     try {
@@ -121,9 +119,8 @@ final class RaftRpcHandler implements AutoCloseable {
   }
 
   /**
-   * The library tells whoever has no vote to close its log. Here nobody leaves a log: whose vote
-   * was taken while it was away is to follow, and hears so with the next entries. Until then a
-   * plain no is the right answer.
+   * Ratis tells a candidate that is not a voter to shut down. Here such a node must stay as a
+   * non-voter, which it learns from the next entries, so it gets a plain rejection.
    */
   private byte[] vote(byte[] bytes) throws IOException {
     RequestVoteRequestProto request =

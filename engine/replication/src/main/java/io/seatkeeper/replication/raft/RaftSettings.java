@@ -12,15 +12,15 @@ import org.apache.ratis.util.TimeDuration;
 
 /** The Raft library's settings. */
 public final class RaftSettings {
-  /** A file of the log is closed when it has so much; only closed ones can be deleted. */
+  /** The size at which a segment is closed; only closed ones can be deleted. */
   public static final long SEGMENT_BYTES = 8L * 1024 * 1024;
 
   static final SizeInBytes SEGMENT = SizeInBytes.valueOf(SEGMENT_BYTES);
 
-  /** A leader is silent for so long at most, however long the election timeout is. */
+  /** The maximum heartbeat interval, whatever the election timeout. */
   static final long HEARTBEAT_MILLIS = 250;
 
-  /** A member that has not answered for so long has missed several heartbeats. */
+  /** A member that has not responded for this long has missed several heartbeats. */
   public static final long UNHEARD_MILLIS = 4 * HEARTBEAT_MILLIS;
 
   private static final TimeDuration NEVER = TimeDuration.valueOf(3650, TimeUnit.DAYS);
@@ -93,7 +93,7 @@ public final class RaftSettings {
         properties, TimeDuration.valueOf(timeoutMillis * 3 / 2, TimeUnit.MILLISECONDS));
   }
 
-  /** The library draws its own timeouts by chance, between ours and half as much again. */
+  /** Ratis randomises the timeout, between 1 and 1.5 times the configured one. */
   private static void election(RaftProperties properties, long timeoutMillis) {
     TimeDuration longest = TimeDuration.valueOf(timeoutMillis * 3 / 2, TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setTimeoutMin(

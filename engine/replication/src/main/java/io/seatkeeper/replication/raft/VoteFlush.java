@@ -26,7 +26,7 @@ final class VoteFlush implements VoteSendPreconditions.Step {
     this.health = health;
   }
 
-  /** After a flush that failed the next one succeeds and writes nothing: there is only one try. */
+  /** Never retried: after a failed fsync, the next one succeeds without writing anything. */
   @Override
   public synchronized void beforeVote(RaftGroupId log) throws IOException {
     if (health.isBroken()) {

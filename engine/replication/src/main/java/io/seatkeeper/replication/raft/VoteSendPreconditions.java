@@ -33,27 +33,25 @@ public final class VoteSendPreconditions {
   private final Map<RaftGroupId, Long> toldTerms = new ConcurrentHashMap<>();
   private final Map<RaftGroupId, Long> questions = new ConcurrentHashMap<>();
 
-  /** One of them. */
   @FunctionalInterface
   public interface Step {
     /**
-     * Runs on a thread of its own, for questions before an election too. The vote waits for it, and
-     * so may the log: it must not wait for the log.
+     * Runs on its own thread, for pre-votes too. The vote, and possibly the log, waits for it, so
+     * it must not wait for the log.
      *
-     * @param log whose vote it is
-     * @throws IOException when the vote must not leave
+     * @throws IOException when the vote must not be sent
      */
     void beforeVote(RaftGroupId log) throws IOException;
   }
 
-  /** Steps in their order; the first that fails is the last one done. */
+  /** The steps run in order, up to the first failure. */
   VoteSendPreconditions(Step first, Step... further) {
     this.steps = Stream.concat(Stream.of(first), Stream.of(further)).toList();
   }
 
   /**
-   * To be called before a vote leaves. The Raft library interrupts threads that send; a file that
-   * an interrupted thread writes is closed under it.
+   * Call this before sending a vote. The steps run on another thread, because Ratis interrupts
+   * sending threads, and an interrupt closes the file being written.
    */
   void beforeVote(RaftGroupId log, long term) throws IOException {
     CompletableFuture<Void> done = new CompletableFuture<>();
@@ -66,13 +64,15 @@ public final class VoteSendPreconditions {
     toldTerms.merge(log, term, Math::max);
   }
 
-  /** The same before this node asks another one for its vote. */
+  /** Call this before requesting a vote. */
   void beforeQuestion(RaftGroupId log, long term) throws IOException {
     questions.merge(log, 1L, Long::sum);
     beforeVote(log, term);
   }
 
-  /** How often this node has asked for votes: a candidate goes on asking. */
+  /**
+   * The number of vote requests sent, which keeps rising while this node is a working candidate.
+   */
   long questions(RaftGroupId log) {
     return questions.getOrDefault(log, 0L);
   }
@@ -94,7 +94,7 @@ public final class VoteSendPreconditions {
     }
   }
 
-  /** To be called before a message leaves that names the node's term; cheap when it is known. */
+  /** Call this before sending a message with the node's term; cheap if it was sent before. */
   void beforeTerm(RaftGroupId log, long term) throws IOException {
     Long told = toldTerms.get(log);
     if (told == null || told < term) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 public final class DamagedSnapshotException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** Says which file, where, and what is wrong. */
   public DamagedSnapshotException(String message) {
     super(message);
   }

@@ -11,7 +11,6 @@ public interface FrameWriter {
   /** Takes frames of at most {@link SnapshotFile#LARGEST_FRAME_BYTES}. */
   @FunctionalInterface
   interface Sink {
-    /** Takes the next frame. */
     void frame(byte[] bytes) throws IOException;
   }
 }

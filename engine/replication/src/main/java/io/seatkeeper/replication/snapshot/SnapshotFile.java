@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class SnapshotFile {
-  /** The longest frame. */
   public static final int LARGEST_FRAME_BYTES = 4 * 1024 * 1024;
 
   private static final byte[] MAGIC = "SKSNAP01".getBytes(US_ASCII);
@@ -39,7 +38,7 @@ public final class SnapshotFile {
 
   private SnapshotFile() {}
 
-  /** Writes a file that is durable, but for its name, when this returns. */
+  /** Writes and syncs a file, but not its directory entry. */
   public static void write(Path file, FrameWriter content) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
@@ -99,7 +98,7 @@ public final class SnapshotFile {
     }
   }
 
-  /** Reads a file's frames in order, refusing the first byte that is not what was written. */
+  /** Reads a file's frames in order, and throws at the first corruption. */
   public static final class Reader implements Closeable {
     private final Path file;
     private final DataInputStream in;

@@ -13,12 +13,10 @@ import java.util.regex.Pattern;
 public record SnapshotId(long term, long index) {
   private static final Pattern NAME = Pattern.compile("snapshot-(\\d{19})-(\\d{1,19})");
 
-  /** The name of its file. */
   public String fileName() {
     return "snapshot-%019d-%d".formatted(index, term);
   }
 
-  /** The snapshot a file's name tells of. */
   public static Optional<SnapshotId> ofFileName(String name) {
     Matcher matcher = NAME.matcher(name);
     return matcher.matches()

@@ -106,7 +106,6 @@ public final class SnapshotStore {
     return snapshots.size() < KEPT ? -1 : snapshots.get(snapshots.size() - KEPT).index();
   }
 
-  /** Where a snapshot is. */
   public Path file(SnapshotId snapshot) {
     return directory.resolve(snapshot.fileName());
   }
@@ -121,8 +120,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Writes a snapshot; when this returns it is durable under its name. One that took so long that a
-   * later one was adopted meanwhile is left out: the log after it is gone.
+   * Writes a snapshot durably, including its name. Skips it if a later one was adopted meanwhile,
+   * because the log after it is gone.
    */
   public synchronized void write(SnapshotId snapshot, FrameWriter content) throws IOException {
     SnapshotId newest = newest();
@@ -144,10 +143,10 @@ public final class SnapshotStore {
   }
 
   /**
-   * Takes a snapshot that was fetched from another node and makes it the newest. Until the log goes
-   * on after it, the log ends before it, which {@link #isAdopted} excuses.
+   * Installs a snapshot from another node as the newest. Until new entries arrive, the log ends
+   * before it, which {@link #isAdopted} permits.
    *
-   * @param fetched where its bytes are; moved
+   * @param fetched the downloaded file, which is moved
    */
   public synchronized void adopt(SnapshotId snapshot, Path fetched) throws IOException {
     date(fetched);
@@ -165,7 +164,7 @@ public final class SnapshotStore {
     keep(List.of(snapshot));
   }
 
-  /** Where a snapshot is put together that is fetched from another node. */
+  /** The temporary file for a snapshot download. */
   public Path incoming() {
     return directory.resolve("incoming.tmp");
   }
@@ -178,7 +177,7 @@ public final class SnapshotStore {
   }
 
   /**
-   * What an operator can do about a damaged snapshot; null where nothing in the directory helps.
+   * Advice to the operator on a damaged snapshot; null if nothing in the directory helps.
    *
    * @param logStart the first index that the log still has
    */

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * applies entries; any thread may read between two entries.
  */
 public final class AppliedShard implements InternalCommands.AppliedState {
-  /** How many other answers one refusal outweighs, and how many refusals are remembered. */
+  /** The number of other outcomes that one rejection for taken seats outweighs. */
   private static final int TAKEN_WEIGHT = 16;
 
   private static final int MAX_TAKEN = 100 * TAKEN_WEIGHT;
@@ -56,15 +56,15 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   private volatile long nextOpeningWallMillis;
   private volatile double retryMemoryUse;
 
-  /** Above zero while many ask for what is taken. */
+  /** Above zero while many requests are for taken seats. */
   private volatile int takenLately;
 
   private volatile ShardObserver observer = ShardObserver.NONE;
 
   /**
-   * What one entry led to, command by command.
+   * The results of one entry, command by command.
    *
-   * @param deleted what the events have left behind that it deleted
+   * @param deleted the final state of the events that it deleted
    */
   public record Entry(
       long index,
@@ -74,13 +74,12 @@ public final class AppliedShard implements InternalCommands.AppliedState {
       List<Change> changes,
       List<DeletedEvent> deleted) {}
 
-  /** A request that is refused as things were after an entry. */
+  /** A rejection based on the state after an entry. */
   public record Taken(long index, long logMillis, Refused refusal) {}
 
   /** An image of the state with the entry it was taken after. */
   record Image(SnapshotId after, FrameWriter content) {}
 
-  /** How far the log is applied, and what the state hashes to there. */
   public record Reached(long index, long stateHash) {}
 
   /** A state whose entries are not timed, as in a replay. */
@@ -172,14 +171,14 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     return read(_ -> Optional.ofNullable(state.whyRefused(command))).orElse(null);
   }
 
-  /** Whether many asked lately for what is taken, so that {@link #whyTaken} is worth its time. */
+  /** Whether enough recent requests were for taken seats to make {@link #whyTaken} worthwhile. */
   public boolean isOftenTaken() {
     return takenLately > 0;
   }
 
   /**
-   * Whether a request is refused because what it asks for is taken. Never waits: null may also mean
-   * that the log has to say.
+   * Returns the rejection of a request for taken seats. Never blocks, so null only means that the
+   * log must decide.
    */
   public @Nullable Taken whyTaken(long nowLogMillis, Request request) {
     if (!lock.tryLock()) {
@@ -225,7 +224,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     }
   }
 
-  /** Index and hash of one moment. */
+  /** The applied index and the state hash, read atomically. */
   public Reached reached() {
     lock.lock();
     try {
@@ -261,7 +260,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     }
   }
 
-  /** The log goes on while a reader waits for a file. */
+  /** Releases the lock while reading the file, so that entries can be applied meanwhile. */
   private <T> T loadUnlocked(
       Archive archive, String part, Function<ArchiveIndex.File, Decoded<T>> decoder) {
     T cached = archives.cached(archive, part);

@@ -27,10 +27,6 @@ public final class LogReplay {
   private final long incarnation;
   private final ReplicatedState.Factory states;
 
-  /**
-   * @param incarnation the history that the log tells
-   * @param states how its state is made
-   */
   public LogReplay(RaftGroupDirectory directory, long incarnation, ReplicatedState.Factory states) {
     this.directory = directory;
     this.incarnation = incarnation;
@@ -38,11 +34,11 @@ public final class LogReplay {
   }
 
   /**
-   * How far a log goes. Of two, the one whose last entry has the higher term, then the higher
-   * index, has all that the other one has and that was acknowledged.
+   * The end of a log. The copy with the higher last term, then index, has every acknowledged entry
+   * of the other.
    *
    * @param last the last entry; index -1 for none
-   * @param wallMillis when something was asked for last, since the epoch; 0 for never
+   * @param wallMillis the time of the last command, since the epoch; 0 for none
    * @param lost how many entries it lacks that were on its disk once
    */
   public record Extent(SnapshotId last, long wallMillis, long lost) implements Comparable<Extent> {
@@ -65,7 +61,6 @@ public final class LogReplay {
     }
   }
 
-  /** How far the log goes. */
   public Extent extent() throws IOException {
     Reached reached = new Reached();
     StoredLog.read(directory.log(), 0, bytes -> reached.note(LogEntryProto.parseFrom(bytes)));
@@ -83,10 +78,9 @@ public final class LogReplay {
   }
 
   /**
-   * Writes the state after the last entry into the directory of a node that has not begun, with its
-   * trails.
+   * Writes the final state and the audit logs into the directory of a node that has not started.
    *
-   * @param next whose directory that is
+   * @param next that node's identity
    */
   public void writeTo(RaftGroupDirectory target, NodeIdentity next) throws IOException {
     DurableFiles.copyTree(trails(), target.audit());
@@ -128,14 +122,16 @@ public final class LogReplay {
     return entry.getStateMachineLogEntry().getLogData().toByteArray();
   }
 
-  /** A node that ended while a snapshot came in may have that snapshot's trails beside its own. */
+  /**
+   * A node that ended while a snapshot came in may have that snapshot's audit logs beside its own.
+   */
   private Path trails() throws IOException {
     List<SnapshotId> snapshots = SnapshotStore.in(directory.snapshots());
     Path incoming = directory.incomingAudit(snapshots.isEmpty() ? -1 : snapshots.getLast().index());
     return Files.isDirectory(incoming) ? incoming : directory.audit();
   }
 
-  /** Begins with the newest snapshot that can be read and that the log goes on after. */
+  /** Loads the newest readable snapshot from which the log continues. */
   private OfflineState begin(Path trailsRoot, boolean writable) throws IOException {
     long first = StoredLog.firstIndex(directory.log());
     DamagedSnapshotException damaged = null;

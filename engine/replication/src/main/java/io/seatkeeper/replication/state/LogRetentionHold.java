@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * are released when the node's own disk is nearly full, as a full disk would stop sales.
  */
 public final class LogRetentionHold {
-  /** How much of the disk stays free, as one part of so many. */
+  /** The disk's size divided by this stays free. */
   private static final int FREE_PART = 4;
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -23,8 +23,7 @@ public final class LogRetentionHold {
   private boolean roomy;
 
   /**
-   * @param copiedIndex up to where the log is copied; asked by the thread that applies
-   * @param log where the log is
+   * @param copiedIndex the last backed-up index; read on the apply thread
    */
   public LogRetentionHold(LongSupplier copiedIndex, Path log, TimeSource time) {
     this.copiedIndex = copiedIndex;
@@ -33,7 +32,7 @@ public final class LogRetentionHold {
     this.lookedNanos = time.nanos() - LOOK_NANOS;
   }
 
-  /** Up to where the log may be cleared away, of what its snapshots do not need. */
+  /** Limits the index up to which the snapshots would allow the log to be purged. */
   long purgeable(long wanted) {
     long copied = copiedIndex.getAsLong();
     return wanted <= copied || !isRoomy() ? wanted : copied;

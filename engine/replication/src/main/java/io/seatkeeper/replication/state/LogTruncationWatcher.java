@@ -28,7 +28,7 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
     this.health = health;
   }
 
-  /** So much was applied before this start. */
+  /** Sets the last index that was applied before this start. */
   public void appliedBefore(long index) {
     appliedBefore = index;
   }

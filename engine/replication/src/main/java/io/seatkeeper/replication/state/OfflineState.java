@@ -60,11 +60,10 @@ public final class OfflineState implements AutoCloseable {
   }
 
   /**
-   * Begins with a snapshot.
+   * Loads a snapshot.
    *
    * @param file the snapshot; null for a log that begins with nothing
    * @param after the entry it was taken after
-   * @param incarnation the history that the log tells
    * @param trailsRoot the audit logs, which may be longer than the snapshot knows, and the archives
    * @param writable false to look at the state only, and leave these files as they are
    */
@@ -142,7 +141,7 @@ public final class OfflineState implements AutoCloseable {
     ((SeatEngineStateMachine) state).verify();
   }
 
-  /** Writes the state as the one with which a log of another history begins. */
+  /** Writes the state as the initial snapshot of a new incarnation. */
   public void writeTo(SnapshotStore store, long incarnation, ReplicatedState.Factory states)
       throws IOException, InterruptedException {
     // The new log's terms begin anew, below none of its own.

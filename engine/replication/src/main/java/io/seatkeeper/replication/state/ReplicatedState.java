@@ -26,22 +26,21 @@ public interface ReplicatedState {
       long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length);
 
   /**
-   * Why a request would be refused now because what it asks for is taken; null when it would not,
-   * or when only the log can tell. Changes nothing.
+   * Returns the rejection of a request for taken seats; null if they are free or only the log can
+   * decide. Changes nothing.
    */
   default @Nullable Refused whyTaken(long logMillis, Request request) {
     return null;
   }
 
-  /** What the events have left behind that were deleted since the last call. */
+  /** The final state of the events that were deleted since the last call. */
   default List<DeletedEvent> takeDeleted() {
     return List.of();
   }
 
-  /** The state, for reading. */
   StateMachineProgressView view();
 
-  /** The same with the content of its archives. */
+  /** A view that includes archived content. */
   default StateMachineProgressView view(ArchiveSource archives) {
     return view();
   }
@@ -64,26 +63,22 @@ public interface ReplicatedState {
     return null;
   }
 
-  /** Makes states. */
   interface Factory {
-    /** The bytes by which a request travels in the log. */
     byte[] encode(Request request);
 
-    /** A state with nothing in it. */
     ReplicatedState empty();
 
     /** The state that an image was taken of. */
     ReplicatedState restore(Frames frames) throws IOException;
   }
 
-  /** An image's frames. */
   @FunctionalInterface
   interface Frames {
     /** The next frame, or null after the last. */
     byte @Nullable [] next() throws IOException;
   }
 
-  /** Why a change of an event's description would be refused now; null when it would not. */
+  /** Checks a change of an event's description; returns the rejection, or null. */
   default @Nullable Refused whyRefused(Command command) {
     return null;
   }

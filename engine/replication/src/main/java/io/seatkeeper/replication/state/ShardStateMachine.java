@@ -57,36 +57,33 @@ public final class ShardStateMachine extends BaseStateMachine {
   private final LogTruncationWatcher replaced;
   private volatile CountDownLatch fetchedIsUsed = new CountDownLatch(0);
 
-  /** Where a whole state comes from when the leader's log no longer has what is missing here. */
+  /** Installs a snapshot when the leader has purged entries that this node lacks. */
   public interface Restorer {
     /** Fetches the newest snapshot of the node at an address, durably; null for nothing new. */
     @Nullable SnapshotId fetch(String leaderAddress) throws IOException;
 
-    /** Sees to it that the log goes on after what was fetched. */
+    /** Ensures that Ratis installs the fetched snapshot, and waits for that. */
     void awaitUse(TermIndex firstInLeadersLog, CountDownLatch isUsed);
 
     /** Replaces the state by the newest snapshot's. */
     void restore() throws IOException;
   }
 
-  /** Those who act on what the log does. */
   public interface EntryFollower {
     /** An entry of this node's is committed and about to be applied. */
     void committed(long ownCallId);
 
-    /** An entry was applied. */
     void applied(AppliedShard.Entry entry, @Nullable Long ownCallId);
 
-    /** An entry without commands was passed. */
+    /** Called for an entry without commands. */
     void passed(long index);
 
     /** This node leads, and everything logged before is applied. */
     void leads();
 
-    /** This node no longer leads. */
     void follows();
 
-    /** Somebody has come to lead, or nobody is known to. */
+    /** Called when a leader is elected, or none is known any more. */
     void leaderChanged(boolean known);
   }
 
@@ -118,7 +115,7 @@ public final class ShardStateMachine extends BaseStateMachine {
             });
   }
 
-  /** The log keeps all data itself; the library says here when it cuts off an end of it. */
+  /** Used only to observe truncation; the log stores all data itself. */
   @Override
   public DataApi data() {
     return replaced;
@@ -260,7 +257,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     restorer.awaitUse(firstInLeadersLog, isUsed);
   }
 
-  /** Told where this node leads, too, of those that follow it. */
+  /** Also called on the leader, for its followers. */
   @Override
   public void notifySnapshotInstalled(
       InstallSnapshotResult result, long snapshotIndex, RaftPeer peer) {
@@ -269,7 +266,7 @@ public final class ShardStateMachine extends BaseStateMachine {
     }
   }
 
-  /** The library closes its part of the log whenever it does not know how to go on. */
+  /** Ratis closes the state machine after any error that it cannot handle. */
   @Override
   public void close() {
     closedByItself();
@@ -317,7 +314,6 @@ public final class ShardStateMachine extends BaseStateMachine {
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {}
   }
 
-  /** Nothing can be purged yet. */
   static long nothingToPurge() {
     return RaftLog.INVALID_LOG_INDEX;
   }

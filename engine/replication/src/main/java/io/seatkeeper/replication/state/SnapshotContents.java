@@ -40,7 +40,7 @@ public final class SnapshotContents {
     this.states = states;
   }
 
-  /** What a node starts with that has no snapshot. */
+  /** The initial state of a node without a snapshot. */
   public Restored nothing() {
     return new Restored(new SnapshotId(0, -1), states.empty(), List.of());
   }
@@ -70,16 +70,16 @@ public final class SnapshotContents {
   /**
    * Reads the state a snapshot was taken of.
    *
-   * @throws DamagedSnapshotException when the file is not what was written, or is another node's
+   * @throws DamagedSnapshotException when the file is corrupt, or is another node's
    */
   Restored read(SnapshotStore store, SnapshotId snapshot) throws IOException {
     return read(store.file(snapshot), snapshot);
   }
 
   /**
-   * Reads a file to its end to see that it is what was written.
+   * Verifies a file by reading all of it.
    *
-   * @throws DamagedSnapshotException when it is not
+   * @throws DamagedSnapshotException when it is corrupt
    */
   public void verify(Path file, SnapshotId snapshot) throws IOException {
     read(file, snapshot);

@@ -34,17 +34,16 @@ public record SnapshotDownload(
     SnapshotId snapshot,
     Item file,
     List<Item> trails) {
-  /** What a piece is asked of by that is not an audit file's. */
+  /** In a chunk request, selects the snapshot rather than an audit file. */
   static final String SNAPSHOT = "snapshot";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotDownload.class);
   private static final String AUDIT = "audit";
   private static final long DEADLINE_MILLIS = 10_000;
 
-  /** A file to fetch. */
   record Item(String path, long bytes) {}
 
-  /** What the node at an address has of a group; null when it has no snapshot. */
+  /** Lists the newest snapshot of the node at an address; null if it has none. */
   public static @Nullable SnapshotDownload of(PeerChannels peers, String address, String group)
       throws IOException {
     PeerReader reader =
@@ -76,7 +75,7 @@ public record SnapshotDownload(
     copy(SNAPSHOT, file, target);
   }
 
-  /** Fetches the audit trails into a directory, durably: what is not there of them yet. */
+  /** Downloads the missing parts of the audit logs into a directory, durably. */
   public void auditTo(Path root) throws IOException {
     DurableFiles.createDirectories(root);
     for (Item trail : trails) {

@@ -74,7 +74,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     observer = other;
   }
 
-  /** Has the log keep more than its snapshots need. */
+  /** Retains more of the log than the snapshots need. */
   public void keepLogFor(LogRetentionHold other) {
     hold = other;
   }
@@ -84,7 +84,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     return loaded;
   }
 
-  /** Has a snapshot taken after the next entry. */
+  /** Requests a snapshot after the next entry. */
   public void request() {
     requested = true;
   }
@@ -95,7 +95,7 @@ public final class SnapshotScheduler implements AutoCloseable {
   }
 
   /**
-   * Takes an image when it is time, on the thread that applies.
+   * Starts a snapshot if one is due. Called on the apply thread.
    *
    * @return the index up to which the log may be purged now; -1 for nothing new
    */

@@ -32,7 +32,7 @@ public final class SnapshotTransfer {
     this.store = store;
   }
 
-  /** What makes up the newest snapshot here: its file, then the trails' files. */
+  /** Lists the newest snapshot's file, then the audit files. */
   public byte[] list() throws IOException {
     SnapshotId newest = store.newest();
     if (newest == null) {
@@ -54,7 +54,6 @@ public final class SnapshotTransfer {
         .toBytes();
   }
 
-  /** A piece of a file here. */
   public byte[] piece(byte[] request) throws IOException {
     PeerReader reader = new PeerReader(request);
     reader.text();
@@ -77,15 +76,14 @@ public final class SnapshotTransfer {
   }
 
   /**
-   * Fetches the newest snapshot of the node at an address, with its trails.
+   * Fetches the newest snapshot of the node at an address, with its audit logs.
    *
-   * <p>The trails come first: there may be so many that the log has gone on beyond the snapshot
-   * that was the newest when they were begun. They only grow, so that what they lack for a later
-   * snapshot is little.
+   * <p>The audit logs come first: they may take so long that the snapshot is outdated by then. They
+   * only grow, so little remains to be fetched for a later snapshot.
    *
-   * @param isHere whether what a snapshot shows is here already
+   * @param isHere whether this node already has everything in a snapshot
    * @return null when there is none that shows more; otherwise the snapshot: its file is at {@link
-   *     SnapshotStore#incoming}, the trails at {@link RaftGroupDirectory#incomingAudit}
+   *     SnapshotStore#incoming}, the audit logs at {@link RaftGroupDirectory#incomingAudit}
    */
   @Nullable
   public SnapshotId fetch(PeerChannels peers, String address, Predicate<SnapshotId> isHere)

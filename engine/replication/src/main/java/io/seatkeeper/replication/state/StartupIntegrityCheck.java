@@ -20,8 +20,8 @@ public final class StartupIntegrityCheck {
   private StartupIntegrityCheck() {}
 
   /**
-   * Verifies the log and holds it against the marker and the newest snapshot. A log that was never
-   * promised anything is verified too: a node may die before its first marker.
+   * Verifies the log against the marker and the newest snapshot. A log without a marker is verified
+   * too, because a node may die before it writes one.
    *
    * @return the first index the log has
    * @throws StorageException naming what is missing

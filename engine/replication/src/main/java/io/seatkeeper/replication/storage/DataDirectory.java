@@ -70,16 +70,15 @@ public final class DataDirectory implements AutoCloseable {
     return identity.logs(group -> Files.isDirectory(place(root, group)));
   }
 
-  /** Where a log's snapshots, trails and marker are. */
+  /** The folder with a log's snapshots, audit logs and marker. */
   public static Path place(Path root, String group) {
     return group.equals(MAIN) ? root : root.resolve("shards").resolve(group);
   }
 
   /**
-   * Locks the directory and finds out whose it is; an empty one becomes the first node's of a
-   * cluster of its own.
+   * Locks the directory and reads its identity. An empty one becomes a new single-node cluster.
    *
-   * @throws StorageException when another process uses it, or it is not whole
+   * @throws StorageException when another process uses it, or it is incomplete
    */
   public static DataDirectory open(Path root) {
     return open(root, () -> NodeIdentity.founder(1));
@@ -88,7 +87,7 @@ public final class DataDirectory implements AutoCloseable {
   /**
    * Locks the directory of a node that belongs to a cluster.
    *
-   * @throws StorageException also when it is empty: nothing but an explicit word founds a cluster
+   * @throws StorageException also when it is empty: only an explicit command founds a cluster
    */
   public static DataDirectory openMember(Path root) {
     return open(
@@ -103,14 +102,14 @@ public final class DataDirectory implements AutoCloseable {
         });
   }
 
-  /** Puts something into a directory before it is anybody's. */
+  /** Populates a directory before its identity takes effect. */
   @FunctionalInterface
   public interface Filling {
     void fill(DataDirectory directory) throws IOException;
   }
 
   /**
-   * Makes an empty directory a certain node's.
+   * Initialises an empty directory for a node.
    *
    * @throws StorageException when it is not empty
    */
@@ -119,7 +118,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Makes an empty directory a certain node's, with something in it.
+   * Initialises an empty directory for a node, and populates it.
    *
    * @throws StorageException when it is not empty
    */
@@ -181,12 +180,12 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Whether a directory is a node's, as far as its names tell: it was founded or has joined. */
+  /** Whether a directory has an identity file, from founding or joining a cluster. */
   public static boolean isNodes(Path root) {
     return Files.exists(root.resolve(FORMED)) || Files.exists(root.resolve(TENTATIVE));
   }
 
-  /** Whether its logs have begun: it does not begin anew any more. */
+  /** Whether its logs have begun, so that a restart no longer resets it. */
   public boolean isFormed() {
     return hasBegun(root);
   }
@@ -196,7 +195,6 @@ public final class DataDirectory implements AutoCloseable {
     return Files.exists(root.resolve(FORMED));
   }
 
-  /** Whose directory it is, by its file. */
   static NodeIdentity identityIn(Path root) throws IOException {
     return NodeIdentity.read(root.resolve(FORMED));
   }
@@ -211,7 +209,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Begins to found a node, from nothing where that was cut short before. */
+  /** Begins the initialisation, discarding the remains of an interrupted one. */
   private static DataDirectory openUnfinished(
       Path root, FileChannel lockChannel, NodeIdentity identity) throws IOException {
     refuseNode(root);
@@ -242,19 +240,22 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Whether it was put where it is from a copy. What its node has done since then is not in it: it
-   * may have voted, and acknowledged sales that nobody else has.
+   * Whether it was restored from a copy. Its node may since have voted, and acknowledged sales that
+   * no other node has.
    */
   public boolean isCopy() {
     return groups.values().stream().anyMatch(RaftGroupDirectory::isCopied);
   }
 
-  /** The type of the file system that it is on; empty where nobody can tell. */
+  /** The type of the file system that it is on; empty if unknown. */
   public String fileSystem() {
     return FileIdentity.typeOf(root);
   }
 
-  /** Makes every copy of the directory older than it, and the directory itself none. */
+  /**
+   * Renews the markers, so that existing copies are stale and this directory counts as the
+   * original.
+   */
   public void outdateCopies() throws IOException {
     for (RaftGroupDirectory group : groups.values()) {
       group.outdateCopies();
@@ -262,27 +263,29 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * How much its node has made durable, as a number that only grows. Lower than before, the whole
-   * disk was put back to an earlier state. Waits for no disk.
+   * A counter of durable writes that only grows. A decrease means that the disk was rolled back.
+   * Does not block on the disk.
    */
   public long age() {
     return groups.values().stream().mapToLong(RaftGroupDirectory::age).sum();
   }
 
-  /** Has the directory pass for a copy: its node joins as a new one when it starts again. */
+  /**
+   * Marks the directory as a copy, so that its node rejoins with a new identity at the next start.
+   */
   public void disown() throws IOException {
     for (RaftGroupDirectory group : groups.values()) {
       group.disown();
     }
   }
 
-  /** How old the other nodes' directories were when they were heard. */
+  /** The last known ages of the peers' directories. */
   public PeerAgesFile knownAges() {
     return PeerAgesFile.open(root.resolve(PeerAgesFile.FILE));
   }
 
   /**
-   * Makes the directory a new node's of the same cluster, and puts aside what is in it.
+   * Sets the contents aside, and gives the directory a new identity in the same cluster.
    *
    * @return the directory as the new node has it; this object is of no use afterwards
    */
@@ -369,7 +372,6 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Whose directory it is. */
   public NodeIdentity identity() {
     return identity;
   }
@@ -393,27 +395,23 @@ public final class DataDirectory implements AutoCloseable {
     return group(group);
   }
 
-  /** When a backup of the cluster was finished last. */
   public LastBackupFile backupNote() {
     return lastBackupFile;
   }
 
-  /** Where the log lives. */
   public Path raft() {
     return root.resolve("raft");
   }
 
-  /** What says why the last process ended. */
   public StopFile stop() {
     return new StopFile(root.resolve("stop"));
   }
 
-  /** What belongs to one of the node's logs. */
   public RaftGroupDirectory group(String group) {
     return Objects.requireNonNull(groups.get(group), group);
   }
 
-  /** The first promise of the catalogue's log makes the directory a node's. */
+  /** Makes the identity permanent, once the catalogue has its first durable marker. */
   private void form() throws IOException {
     if (!Files.exists(root.resolve(FORMED))) {
       DurableFiles.rename(root.resolve(TENTATIVE), root.resolve(FORMED));

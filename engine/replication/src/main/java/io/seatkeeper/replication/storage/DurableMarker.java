@@ -41,7 +41,6 @@ public final class DurableMarker {
     this.index = index;
   }
 
-  /** Creates the file. */
   static DurableMarker create(Path file, long index) throws IOException {
     DurableMarker marker = new DurableMarker(file, false, 0, index);
     marker.renew();
@@ -80,7 +79,7 @@ public final class DurableMarker {
     return new DurableMarker(file, copied, bestSequence, bestIndex);
   }
 
-  /** What stands at a place in the file; null for nothing that can be read. */
+  /** Reads the slot at an offset; null if it is invalid. */
   private static @Nullable ByteBuffer read(FileChannel channel, int at, long magic)
       throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(SLOT_BYTES);
@@ -104,14 +103,12 @@ public final class DurableMarker {
     return sequence;
   }
 
-  /** Whether the file was put where it is from a copy, by the word of whoever wrote it. */
+  /** Whether the file's recorded identity differs from its actual one. */
   boolean isCopied() {
     return copied;
   }
 
-  /**
-   * Raises the index, durably. Nothing is written when it is not higher, but for the first time.
-   */
+  /** Raises the index durably. Writes only if it is higher, or this process has not written yet. */
   public synchronized void advance(long durableIndex) throws IOException {
     if (durableIndex > index || !own) {
       index = Math.max(index, durableIndex);
@@ -119,7 +116,7 @@ public final class DurableMarker {
     }
   }
 
-  /** Makes the file a new one: what was copied before is an older one from now on. */
+  /** Recreates the file, which makes all earlier copies stale. */
   public synchronized void renew() throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".next");
     sequence += 2;
@@ -137,7 +134,7 @@ public final class DurableMarker {
     own = true;
   }
 
-  /** Has the file pass for a copy, for good. */
+  /** Marks the file as a copy permanently. */
   synchronized void disown() throws IOException {
     disowned = true;
     renew();
@@ -154,7 +151,7 @@ public final class DurableMarker {
     }
   }
 
-  /** On a full disk, the room that the file has is enough. */
+  /** Writes in place, which also works on a full disk. */
   private void overwrite() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       write(channel, (sequence / 2 & 1) * SLOT_DISTANCE, slot(MAGIC, sequence, index));

@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
  * @param birthNanos when it was made, since the epoch; 0 where the file system does not keep that
  */
 record FileIdentity(long inode, long birthNanos) {
-  /** Numbers files anew whenever it is mounted: gVisor shows a container's volumes as this one. */
+  /** Renumbers inodes at every mount. gVisor reports this type for a container's volumes. */
   private static final String NUMBERS_ANEW = "9p";
 
   private static final FileIdentity UNKNOWN = new FileIdentity(0, 0);
 
-  /** No file lies there. */
+  /** Matches no file. */
   static final FileIdentity NOWHERE = new FileIdentity(-1, 0);
 
   private static final FileTime LONG_AGO = FileTime.from(Instant.EPOCH);
 
-  /** The place of a file that was made just now. */
+  /** The identity of a file that was just created. */
   static FileIdentity ofNew(Path file) throws IOException {
     long inode = inode(file);
     if (inode == 0) {
@@ -39,12 +39,10 @@ record FileIdentity(long inode, long birthNanos) {
     return new FileIdentity(inode, keepsBirth ? birthNanos(file) : 0);
   }
 
-  /** Whether a file lies here. */
   boolean isOf(Path file) throws IOException {
     return isOf(file, typeOf(file));
   }
 
-  /** The same on a file system of a type. */
   boolean isOf(Path file, String type) throws IOException {
     if (inode == 0) {
       return true;
@@ -54,14 +52,14 @@ record FileIdentity(long inode, long birthNanos) {
         : birthNanos == birthNanos(file) && (inode == inode(file) || type.equals(NUMBERS_ANEW));
   }
 
-  /** Whether a file that was made just now can be known again after the next start. */
+  /** Whether this identity still matches its file after a restart, on this type of file system. */
   boolean lasts(String type) {
     return inode == 0 || birthNanos != 0 || !type.equals(NUMBERS_ANEW);
   }
 
   /**
-   * Refuses a disk that does not say later that a file lies where it was made: a cluster's node
-   * would pass for a copy of itself whenever it starts again.
+   * Rejects a file system on which identities change: a cluster's node would look like a copy of
+   * itself at every start.
    *
    * @param file one that was made just now
    */
@@ -79,7 +77,7 @@ record FileIdentity(long inode, long birthNanos) {
     }
   }
 
-  /** The type of the file system that a file is on; empty where nobody can tell. */
+  /** The type of the file system that a file is on; empty if unknown. */
   static String typeOf(Path file) {
     try {
       return Files.getFileStore(file).type();

@@ -22,7 +22,7 @@ public final class LastBackupFile {
     this.finishedWallMillis = finishedWallMillis;
   }
 
-  /** Reads the file; one that is missing or not to be read tells of no backup. */
+  /** Reads the file; a missing or malformed one means no backup. */
   static LastBackupFile open(Path file) throws IOException {
     if (!Files.exists(file)) {
       return new LastBackupFile(file, 0);
@@ -35,12 +35,12 @@ public final class LastBackupFile {
     }
   }
 
-  /** When it was told, milliseconds since the epoch by this machine's clock; 0 for never. */
+  /** Milliseconds since the epoch, by this machine's clock; 0 for never. */
   public long finishedWallMillis() {
     return finishedWallMillis;
   }
 
-  /** Notes, durably, that a backup is whole. */
+  /** Records a completed backup durably. */
   public synchronized void finished(long wallMillis) throws IOException {
     DurableFiles.replace(file, (wallMillis + "\n").getBytes(UTF_8));
     finishedWallMillis = wallMillis;
@@ -51,12 +51,10 @@ public final class LastBackupFile {
     startedWallMillis = wallMillis;
   }
 
-  /** Whether a full backup is in progress. */
   public boolean isRunning(long wallMillis) {
     return Math.abs(wallMillis - startedWallMillis) < TIMEOUT_MILLIS;
   }
 
-  /** Answers a command that tells of a backup. */
   public CompletableFuture<byte[]> told(long wallMillis) {
     try {
       finished(wallMillis);

@@ -44,7 +44,7 @@ final class LogEntryScanner {
     return !hasHeader();
   }
 
-  /** Where the next entry begins. */
+  /** The offset of the next entry. */
   int position() {
     return position;
   }
@@ -94,7 +94,7 @@ final class LogEntryScanner {
     return bytes[contentStart] == TERM_TAG && found > index && found - index <= MAX_FOLLOWING;
   }
 
-  /** Whether one changed byte in the length explains why the entry is not whole. */
+  /** Whether one changed byte in the length explains why the entry is incomplete. */
   private boolean isWholeWithOtherLength() {
     for (int place = position; place < position + MAX_LENGTH_BYTES; place++) {
       if (place >= bytes.length) {

@@ -15,7 +15,7 @@ import java.nio.file.StandardOpenOption;
  * flush.
  */
 final class LogRewrite {
-  /** No name that the Raft library or {@link LogVerifier} takes for a part of the log. */
+  /** A name that neither Ratis nor {@link LogVerifier} takes for a part of the log. */
   static final String COPY = "rewritten.tmp";
 
   private LogRewrite() {}

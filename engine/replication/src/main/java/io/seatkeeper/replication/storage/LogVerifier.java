@@ -25,7 +25,7 @@ public final class LogVerifier {
   private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
   private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
 
-  /** Which term it is and whom the node voted for in it, and the log's members. */
+  /** Ratis's files with the term and vote, and with the log's members. */
   private static final List<String> VOTE_FILES = List.of("raft-meta", "raft-meta.conf");
 
   private final List<Segment> segments;
@@ -39,7 +39,7 @@ public final class LogVerifier {
   }
 
   /**
-   * What a log has.
+   * The extent of a verified log.
    *
    * @param first the first index; 0 when the log is empty
    * @param last the last index; one less than {@code first} when the log is empty
@@ -69,9 +69,9 @@ public final class LogVerifier {
   }
 
   /**
-   * Makes everything in a log durable. A process that was killed, or whose disk refused a write,
-   * may have left entries and a vote that can be read back but never reached the disk; from now on
-   * they are answered for. Closed files were flushed before they got their names.
+   * Makes a whole log durable. A killed process or a failed write may have left entries and a vote
+   * that are readable but not on disk, and the node is about to rely on them. Closed segments were
+   * flushed before they were renamed.
    */
   public static void makeDurable(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
@@ -94,8 +94,8 @@ public final class LogVerifier {
   }
 
   /**
-   * Removes every entry of a log, the oldest first, durably: what a snapshot from elsewhere makes
-   * superfluous. What the log's owner has voted for stays.
+   * Durably deletes all segments, the oldest first, after a fetched snapshot has superseded them.
+   * Keeps the vote.
    */
   public static void empty(Path directory) throws IOException {
     for (Segment segment : segments(directory)) {
@@ -104,7 +104,7 @@ public final class LogVerifier {
     DurableFiles.syncDirectory(directory);
   }
 
-  /** Where the oldest file of a log begins; {@link Long#MAX_VALUE} when there is none. */
+  /** The first index of the oldest segment; {@link Long#MAX_VALUE} for none. */
   public static long oldestFile(Path directory) throws IOException {
     List<Segment> segments = segments(directory);
     return segments.isEmpty() ? Long.MAX_VALUE : segments.getFirst().start();
@@ -117,7 +117,7 @@ public final class LogVerifier {
   /**
    * Verifies the log in a directory.
    *
-   * @throws StorageException naming file, byte and index of what is not as it was written
+   * @throws StorageException naming file, byte and index of the corruption
    */
   public static VerifiedLog verify(Path directory) throws IOException {
     return new LogVerifier(segments(directory)).verify();

@@ -29,13 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeIdentity(
     UUID node, UUID cluster, long incarnation, int shards, Origin origin, @Nullable UUID replaces) {
-  /** The most shards a cluster can have. */
   public static final int MAX_SHARDS = 64;
 
-  /** The log of personal data, which begins later than those that sell. */
+  /** The log of personal data, which begins later than the sales logs. */
   public static final String PEOPLE = "people";
 
-  /** How a directory became a node's. */
   public enum Origin {
     /** It is the first node of a cluster that began with nothing. */
     FOUNDED,
@@ -51,7 +49,7 @@ public record NodeIdentity(
   }
 
   /**
-   * The first node of a new cluster that goes on from a backup, in another history.
+   * The first node of a new cluster that continues from a backup, in another history.
    *
    * @param backedUp the id of the cluster that the backup is of
    */
@@ -59,7 +57,7 @@ public record NodeIdentity(
     return first(shards, Origin.RESTORED, backedUp);
   }
 
-  /** The first node of a new cluster that goes on with what a node of a lost one had. */
+  /** The first node of a new cluster that continues from a surviving node of a lost one. */
   public static NodeIdentity recovered(NodeIdentity lost) {
     return restored(lost.shards(), lost.cluster());
   }
@@ -115,7 +113,7 @@ public record NodeIdentity(
     return logs;
   }
 
-  /** The number by which a group's log is known. */
+  /** The Raft group id of a log. */
   public UUID groupId(String group) {
     return group.equals("main")
         ? cluster

@@ -54,17 +54,14 @@ public final class OfflineDataDirectory implements AutoCloseable {
     }
   }
 
-  /** Where it is. */
   public Path root() {
     return root;
   }
 
-  /** Whose directory it is. */
   public NodeIdentity identity() {
     return identity;
   }
 
-  /** What belongs to one of the node's logs. */
   public RaftGroupDirectory group(String group) {
     Path place = DataDirectory.place(root, group);
     Path log = DataDirectory.logOf(root, identity, group);
@@ -76,7 +73,7 @@ public final class OfflineDataDirectory implements AutoCloseable {
     return DataDirectory.logsIn(root, identity);
   }
 
-  /** Founds another node in its place, and puts aside what it has. */
+  /** Sets the contents aside, and initialises the directory for another node. */
   public void replace(NodeIdentity next, DataDirectory.Filling filling) {
     Path heir = root.resolve(RetiredNodeData.HEIR);
     RetiredNodeData data = new RetiredNodeData(root);

@@ -21,8 +21,8 @@ public final class PeerAgesFile {
   private static final String CHECK = "check ";
 
   /**
-   * Parts the id from the name, in a line of its own that says no age: builds that know no names
-   * take that for one more node, and keep it.
+   * Separates id and name, on an extra line with age 0. Builds without names take that line for
+   * another node, and preserve it.
    */
   private static final String CALLED = "/";
 
@@ -37,7 +37,7 @@ public final class PeerAgesFile {
     this.written = text();
   }
 
-  /** Reads the file. One that is damaged counts for nothing: all of it is heard again. */
+  /** Reads the file. A damaged one is ignored, because peers report everything again. */
   static PeerAgesFile open(Path file) {
     PeerAgesFile peerAgesFile = new PeerAgesFile(file);
     try {
@@ -73,24 +73,22 @@ public final class PeerAgesFile {
     }
   }
 
-  /** The age that a node's directory had; 0 for one that was never heard. */
+  /** The last known age of a node's directory; 0 if unknown. */
   public long of(String node) {
     return byNode.getOrDefault(node, 0L);
   }
 
-  /** A node's directory has an age now. */
   public void heard(String node, long age) {
     if (age > 0) {
       byNode.merge(node, age, Math::max);
     }
   }
 
-  /** What a node was called when it was heard last; empty for one that was never heard. */
+  /** A node's last known name; empty if unknown. */
   public String nameOf(String node) {
     return names.getOrDefault(node, "");
   }
 
-  /** A node is called so now. */
   public void called(String node, String name) {
     if (!name.equals(names.put(node, name))) {
       hasNewNames = true;
@@ -102,7 +100,7 @@ public final class PeerAgesFile {
     return hasNewNames;
   }
 
-  /** Knows no age any more, for good. */
+  /** Clears all ages, durably. */
   public void forget() throws IOException {
     byNode.clear();
     write();

@@ -19,7 +19,7 @@ public final class PrivateFolder {
   private static final String MODE = "unix:mode";
   private static final int BITS = 07777;
 
-  /** Has what is made in a folder belong to the folder's group. */
+  /** Gives new files the folder's group. */
   private static final int HANDED_ON = 02000;
 
   /** Folders such as /tmp, in which each user has files. */
@@ -32,8 +32,8 @@ public final class PrivateFolder {
   private PrivateFolder() {}
 
   /**
-   * Makes a folder for this process' user alone, or closes the one that is there. A group that
-   * somebody let in, but not everybody, keeps its access.
+   * Creates a folder for this process's user only, or restricts an existing one. Group access is
+   * kept unless the folder was open to everybody.
    */
   public static void forUserAlone(Path folder) throws IOException {
     if (hasNoModes(folder)) {
@@ -47,9 +47,8 @@ public final class PrivateFolder {
   }
 
   /**
-   * Makes a folder in a place for backups, or closes the one that is there to everybody. A group
-   * may read it if somebody meant that: the place is open to that group, and not to everybody. The
-   * place must be there.
+   * Creates a backup folder, or restricts an existing one that is open to everybody. The group may
+   * read it if the parent, which must exist, is open to the group but not to everybody.
    */
   public static void forBackup(Path folder) throws IOException {
     if (hasNoModes(folder)) {
@@ -68,7 +67,7 @@ public final class PrivateFolder {
     return !folder.getFileSystem().supportedFileAttributeViews().contains("unix");
   }
 
-  /** Whether it was not there. */
+  /** Returns false if it already existed. */
   private static boolean make(Path folder, int mode) throws IOException {
     if (Files.isDirectory(folder)) {
       return false;

@@ -23,7 +23,7 @@ public final class RaftGroupDirectory {
   private volatile long promisedIndex;
   private volatile long age;
 
-  /** Makes a directory a node's when its first index is promised. */
+  /** Called when the first durable marker has been written. */
   @FunctionalInterface
   interface Forming {
     void formed() throws IOException;
@@ -45,32 +45,29 @@ public final class RaftGroupDirectory {
     return group;
   }
 
-  /** Where the log's files are. */
   public Path log() {
     return log.resolve("current");
   }
 
-  /** Where snapshots live. */
   public Path snapshots() {
     return root.resolve("snapshots");
   }
 
-  /** Where the audit trails live. */
   public Path audit() {
     return root.resolve("audit");
   }
 
-  /** Where audit trails are put together that come with the snapshot at an index. */
+  /** The staging folder for the audit logs that come with the snapshot at an index. */
   public Path incomingAudit(long index) {
     return root.resolve(INCOMING_AUDIT + index);
   }
 
-  /** Where audit trails come to that are not whole yet. */
+  /** The folder for audit logs that are still being downloaded. */
   public Path unfinishedAudit() {
     return root.resolve(INCOMING_AUDIT + "unfinished");
   }
 
-  /** Drops what was put together for any snapshot but the one at an index, whole or not. */
+  /** Deletes all staged audit logs, complete or not, except those for the snapshot at an index. */
   public void dropIncomingAudits(long kept) throws IOException {
     if (!Files.isDirectory(root)) {
       return;
@@ -85,7 +82,7 @@ public final class RaftGroupDirectory {
     }
   }
 
-  /** Puts the trails that came with the snapshot at an index in place, if they are not yet. */
+  /** Puts the audit logs that came with the snapshot at an index in place, if they are not yet. */
   public void adoptAudit(long index) throws IOException {
     Path incoming = incomingAudit(index);
     if (Files.isDirectory(incoming)) {
@@ -94,12 +91,12 @@ public final class RaftGroupDirectory {
     }
   }
 
-  /** The index the log must reach at least; -1 while nothing was promised. Waits for no disk. */
+  /** The index that the log must reach; -1 before the first marker. Does not block on the disk. */
   public long promisedIndex() {
     return promisedIndex;
   }
 
-  /** Promises that the log is durable up to an index. */
+  /** Records that the log is durable up to an index. */
   public synchronized void promise(long durableIndex) throws IOException {
     if (marker != null) {
       marker.advance(durableIndex);
@@ -118,10 +115,9 @@ public final class RaftGroupDirectory {
   }
 
   /**
-   * Up to which entry the node has applied the log for sure, in this process or an earlier one.
+   * Records and returns the last index that this or an earlier process is known to have applied.
    *
-   * @param shown what the audit trails show, 0 for nothing: they are cut back at each start, and
-   *     show less then
+   * @param shown the last index in the audit logs, or 0; they are truncated at each start
    */
   public long appliedBefore(long shown) throws IOException {
     Path file = root.resolve("applied");
@@ -144,7 +140,7 @@ public final class RaftGroupDirectory {
     return TruncatedLogTailArchive.keep(log(), from, root.resolve("dropped"));
   }
 
-  /** Makes copies of this directory older than it, before this node gives its word to another. */
+  /** Makes existing copies of this directory stale. Call it before this node sends a vote. */
   public synchronized void outdateCopies() throws IOException {
     if (marker != null) {
       marker.renew();
@@ -152,19 +148,18 @@ public final class RaftGroupDirectory {
     }
   }
 
-  /** How often the marker was renewed, durably. Waits for no disk. */
+  /** Grows with each durable renewal of the marker. Does not block on the disk. */
   long age() {
     return age;
   }
 
-  /** Has the log pass for one that was put where it is from a copy. */
   synchronized void disown() throws IOException {
     if (marker != null) {
       marker.disown();
     }
   }
 
-  /** Whether the log was put where it is from a copy. */
+  /** Whether the log was restored from a copy. */
   boolean isCopied() {
     return marker != null && marker.isCopied();
   }

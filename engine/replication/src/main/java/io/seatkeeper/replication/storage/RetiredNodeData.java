@@ -12,10 +12,12 @@ import java.util.List;
 
 /** The data of a directory's previous node identity, set aside intact in a subfolder. */
 final class RetiredNodeData {
-  /** The folder in which another node is put together that takes the place of the old one. */
+  /** The folder in which the replacement node's data is prepared. */
   static final String HEIR = "heir";
 
-  /** There while things are being put aside; it names the folder. A start goes on with it. */
+  /**
+   * Exists while data is being set aside, and names the target folder. A restart resumes the work.
+   */
   private static final String UNDER_WAY = "set-aside.unfinished";
 
   private static final String FOLDER = "set-aside";
@@ -29,9 +31,9 @@ final class RetiredNodeData {
   }
 
   /**
-   * Begins to put aside what the directory has; {@link #finish} does it.
+   * Records the intent to set the data aside, until {@link #finish} is called.
    *
-   * @param heir whether another node is there already that takes its place
+   * @param heir whether the replacement node's data is already prepared
    */
   void end(boolean heir) throws IOException {
     String name =
@@ -39,21 +41,19 @@ final class RetiredNodeData {
     DurableFiles.replace(underWay, (name + "\n" + (heir ? HEIR + "\n" : "")).getBytes(UTF_8));
   }
 
-  /** Whether something is half put aside. */
   boolean isUnderWay() {
     return Files.exists(underWay);
   }
 
-  /** Whether another node is there that takes the place of what is put aside. */
+  /** Whether the replacement node's data is already prepared. */
   boolean hasHeir() throws IOException {
     return Files.readAllLines(underWay, UTF_8).contains(HEIR);
   }
 
   /**
-   * Puts everything aside that is not there yet, but for personal data: nobody would remember to
-   * delete it.
+   * Moves the remaining data aside. Deletes personal data, which nobody would erase there.
    *
-   * @return whose it was
+   * @return the previous identity
    */
   NodeIdentity putAside() throws IOException {
     String name = Files.readAllLines(underWay, UTF_8).getFirst();
@@ -73,7 +73,7 @@ final class RetiredNodeData {
     return before;
   }
 
-  /** Puts everything aside, and gives the directory to the heir. */
+  /** Sets everything aside, and moves the replacement node's data in. */
   void bequeath() throws IOException {
     putAside();
     Path heir = root.resolve(HEIR);

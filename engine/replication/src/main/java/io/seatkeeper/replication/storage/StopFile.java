@@ -27,12 +27,11 @@ public final class StopFile {
     this.file = file;
   }
 
-  /** Where it is. */
   public Path path() {
     return file;
   }
 
-  /** How the last process ended; empty before the first one, and where nobody can tell. */
+  /** The reason why the last process ended; empty if there was none, or it is unknown. */
   public Optional<Stop> read() throws IOException {
     if (!Files.exists(file)) {
       return Optional.empty();
@@ -45,12 +44,12 @@ public final class StopFile {
     return StopReason.ofWord(parts[0]).map(reason -> new Stop(reason, line));
   }
 
-  /** Says that a process runs, durably. */
+  /** Records durably that a process is running. */
   public void running() throws IOException {
     DurableFiles.replace(file, content(RUNNING));
   }
 
-  /** Says how the process ends, durably. */
+  /** Records the stop reason durably. */
   public void write(Stop stop) throws IOException {
     byte[] content = content(stop.reason().word() + "\n" + stop.line());
     try {

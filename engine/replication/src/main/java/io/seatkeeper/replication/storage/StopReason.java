@@ -5,25 +5,24 @@ import java.util.Optional;
 
 /** The reasons for which a node's process ends. */
 public enum StopReason {
-  /** It was asked to. */
+  /** A requested shutdown. */
   ORDERLY,
   /** It wrote no reason: it was killed, or its machine was. */
   KILLED,
   /** Its state had another hash than the log's checkpoint names. */
   HASH_MISMATCH,
-  /** The disk refused a write, or did not answer. */
+  /** The disk rejected a write, or did not respond. */
   DISK,
   /** It made no progress although there was something to do. */
   STUCK,
   /** The log closed by itself, or has an entry that this build cannot apply. */
   LOG;
 
-  /** The reason as it is written in files, meters and answers. */
+  /** The name used in files, metrics and responses. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The reason a word stands for. */
   static Optional<StopReason> ofWord(String word) {
     for (StopReason reason : values()) {
       if (reason.word().equals(word)) {

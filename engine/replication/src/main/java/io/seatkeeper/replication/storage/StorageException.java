@@ -14,15 +14,13 @@ public final class StorageException extends RuntimeException {
       " Start this node with an empty data directory: after 'seatkeeper admin join' it gets"
           + " everything from the others.";
 
-  /** What is wrong, where the remedy depends on whether there are other nodes. */
+  /** The problem alone, if its remedy depends on whether the node has peers. */
   private final @Nullable String loss;
 
-  /** One line. */
   public StorageException(String message) {
     this(message, null);
   }
 
-  /** One line, with what led to it. */
   public StorageException(String message, @Nullable Throwable cause) {
     super(message, cause);
     this.loss = null;
@@ -33,20 +31,19 @@ public final class StorageException extends RuntimeException {
     this.loss = loss;
   }
 
-  /** Something is gone, or not what was written, and nothing else in the directory replaces it. */
+  /** Data is missing or corrupt, and nothing else in the directory replaces it. */
   public static StorageException lost(String what) {
     return lost(what, null);
   }
 
-  /** The same, with what led to it. */
   public static StorageException lost(String what, @Nullable Throwable cause) {
     return new StorageException(what, ALONE, cause);
   }
 
   /**
-   * The line for the operator of a node.
+   * The message for the operator.
    *
-   * @param member whether it belongs to a cluster: an older copy would have forgotten sales there
+   * @param member whether the node is in a cluster, where restoring an older copy would lose sales
    */
   public String line(boolean member) {
     return member && loss != null ? loss + MEMBER : String.valueOf(getMessage());

@@ -9,7 +9,6 @@ import java.util.List;
 public final class StoredLog {
   private StoredLog() {}
 
-  /** Takes the entries one by one. */
   @FunctionalInterface
   public interface Taker {
     /** An entry, as the bytes that the Raft library wrote. */
@@ -17,9 +16,9 @@ public final class StoredLog {
   }
 
   /**
-   * Hands every whole entry over that the log has from an index on, the oldest first.
+   * Visits every complete entry from an index on, the oldest first.
    *
-   * @throws StorageException naming file, byte and index of what is not as it was written
+   * @throws StorageException naming file, byte and index of the corruption
    */
   public static void read(Path log, long from, Taker taker) throws IOException {
     LogVerifier.verify(log);

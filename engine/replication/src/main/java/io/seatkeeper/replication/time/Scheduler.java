@@ -23,7 +23,6 @@ public final class Scheduler {
     this.time = time;
   }
 
-  /** The time source that the tasks run by. */
   public TimeSource time() {
     return time;
   }

@@ -20,7 +20,7 @@ final class CertificateHost {
 
   private CertificateHost() {}
 
-  /** What is wrong with a node's certificate; null for nothing. */
+  /** Describes a mismatch between certificate and host; null for none. */
   static @Nullable String complaint(TlsContents contents, String host) throws TlsFileException {
     PemFile file = contents.certificate();
     return isNamed(file.certificates().getFirst(), host)

@@ -15,7 +15,7 @@ final class NativeTlsLibrary {
 
   private NativeTlsLibrary() {}
 
-  /** Loads it, or says in one sentence what to do. */
+  /** Loads the library, or throws with advice for the operator. */
   static void require() throws TlsFileException {
     if (!OpenSsl.isAvailable()) {
       throw new TlsFileException(explain(OpenSsl.unavailabilityCause()));

@@ -19,8 +19,8 @@ final class NewestKeyManager extends X509ExtendedKeyManager {
   private final Function<String, @Nullable TlsMaterial> byAlias;
 
   /**
-   * @param newestAlias names what was loaded last
-   * @param byAlias what is under an alias; null once it is too old
+   * @param newestAlias the alias of the latest reload
+   * @param byAlias returns null for an alias that is too old
    */
   NewestKeyManager(Supplier<String> newestAlias, Function<String, @Nullable TlsMaterial> byAlias) {
     this.newestAlias = newestAlias;
@@ -74,9 +74,7 @@ final class NewestKeyManager extends X509ExtendedKeyManager {
     return material == null ? null : material.key();
   }
 
-  /**
-   * Our one certificate, whatever CAs the peer names: the peer's refusal says more than silence.
-   */
+  /** Offers the one certificate whatever CAs the peer names: a rejection is easier to diagnose. */
   private @Nullable String alias(String... keyTypes) {
     String alias = newestAlias.get();
     TlsMaterial material = byAlias.apply(alias);

@@ -35,7 +35,7 @@ public final class PeerCertificates implements AutoCloseable {
   private String lastFault = "";
   private boolean told;
 
-  /** One loading, and the one before it for handshakes that have begun with that. */
+  /** One reload, and the previous one for handshakes that are still in progress. */
   private record Loaded(
       int number, TlsContents contents, TlsMaterial material, @Nullable Loaded previous) {
     String alias() {
@@ -47,7 +47,6 @@ public final class PeerCertificates implements AutoCloseable {
     }
   }
 
-  /** Reads the files as they are now. */
   @FunctionalInterface
   private interface Reading {
     TlsContents read() throws TlsFileException;
@@ -76,17 +75,17 @@ public final class PeerCertificates implements AutoCloseable {
   /**
    * Loads the files and begins to watch them.
    *
-   * @throws TlsFileException when they are not right
+   * @throws TlsFileException when they are invalid
    */
   public static PeerCertificates open(TlsFiles files) throws TlsFileException {
     return open(files, TimeSource.SYSTEM::instant, POLL, LoggerFactory::getLogger);
   }
 
   /**
-   * The same of a node. Says so when its certificate is for another host than the one at which the
-   * others reach it: only their logs would tell that they refuse it.
+   * Loads a node's files. Warns if the certificate does not name its host, which otherwise only the
+   * peers' logs would show.
    *
-   * @throws TlsFileException when the files are not right
+   * @throws TlsFileException when the files are invalid
    */
   public static PeerCertificates ofNode(TlsFiles files, String host) throws TlsFileException {
     NativeTlsLibrary.require();
@@ -99,10 +98,10 @@ public final class PeerCertificates implements AutoCloseable {
   }
 
   /**
-   * Reads files once.
+   * Validates the files once.
    *
-   * @param host at which other nodes reach whose they are; null for a gateway, which nobody does
-   * @throws TlsFileException when they are not right, or other nodes would refuse them
+   * @param host the host at which peers reach the node; null for a gateway
+   * @throws TlsFileException when they are invalid, or other nodes would reject them
    */
   public static void check(TlsFiles files, @Nullable String host) throws TlsFileException {
     if (host != null) {
@@ -117,9 +116,9 @@ public final class PeerCertificates implements AutoCloseable {
   }
 
   /**
-   * The same of a server that asks nobody for a certificate, such as one for browsers.
+   * Loads the files of a server without client certificates, such as one for browsers.
    *
-   * @throws TlsFileException when the files are not right
+   * @throws TlsFileException when the files are invalid
    */
   public static PeerCertificates ofServer(Path certificate, Path key) throws TlsFileException {
     return begun(
@@ -129,7 +128,7 @@ public final class PeerCertificates implements AutoCloseable {
         LoggerFactory::getLogger);
   }
 
-  /** The same with another clock, another pace and a log of its own, for tests. */
+  /** For tests: with another clock, poll interval and logger. */
   static PeerCertificates open(
       TlsFiles files, Supplier<Instant> now, Duration poll, Function<Class<?>, Logger> loggers)
       throws TlsFileException {
@@ -158,17 +157,16 @@ public final class PeerCertificates implements AutoCloseable {
     return trustManager;
   }
 
-  /** When the certificate in use expires. */
   public Instant notAfter() {
     return loaded.material().chain().getFirst().getNotAfter().toInstant();
   }
 
-  /** When the first one in use expires: of the node's chain and of the CAs it trusts. */
+  /** The earliest expiry in the node's chain and the trusted CAs. */
   public Instant firstExpiry() {
     return loaded.material().firstExpiry();
   }
 
-  /** Stops watching; the managers go on with what was loaded last. */
+  /** Stops watching; the managers continue with what was loaded last. */
   @Override
   public void close() {
     watcher.stop();
@@ -195,7 +193,7 @@ public final class PeerCertificates implements AutoCloseable {
     lastFault = fault;
   }
 
-  /** Uses the files if they have changed; what is wrong with them, or nothing. */
+  /** Reloads the files if they have changed; returns the error, or an empty string. */
   private String reload() {
     Loaded old = loaded;
     try {

@@ -31,7 +31,7 @@ record PemFile(String name, Path path, ByteBuffer bytes) {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,64})-----([^-]*)-----END \\1-----");
 
-  /** One block of the file: its label, and what its Base64 stands for. */
+  /** A block's label and decoded content. */
   record Block(String label, ByteBuffer content) {
     byte[] bytes() {
       byte[] bytes = new byte[content.remaining()];
@@ -43,7 +43,7 @@ record PemFile(String name, Path path, ByteBuffer bytes) {
   /**
    * Reads a file.
    *
-   * @param role what it is to the operator
+   * @param role the file's description in error messages
    */
   static PemFile read(String role, Path path) throws TlsFileException {
     String name = role + " " + path;

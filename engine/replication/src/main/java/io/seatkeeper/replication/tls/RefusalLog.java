@@ -25,7 +25,7 @@ final class RefusalLog {
     this.windowNanos = nanoTime.getAsLong();
   }
 
-  /** Notes a refusal; what the peer sent is cut and made harmless first. */
+  /** Logs a rejection, after truncating and sanitising the peer's text. */
   synchronized void refused(String who, String why) {
     long now = nanoTime.getAsLong();
     if (now - windowNanos >= WINDOW_NANOS) {

@@ -32,10 +32,10 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
   private static final int PROBE_BYTES = 32;
 
   /**
-   * Makes sense of the files.
+   * Parses and validates the files.
    *
    * @param now when the certificates must be valid
-   * @throws TlsFileException when they do not make a node that others would accept
+   * @throws TlsFileException when they are invalid, or peers would reject them
    */
   static TlsMaterial of(TlsContents contents, Instant now) throws TlsFileException {
     PemFile certificateFile = contents.certificate();
@@ -69,7 +69,6 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
     return new TlsMaterial(List.copyOf(chain), key, trust);
   }
 
-  /** When the first certificate of it expires. */
   Instant firstExpiry() {
     return Stream.concat(chain.stream(), Arrays.stream(trust.getAcceptedIssuers()))
         .map(certificate -> certificate.getNotAfter().toInstant())

@@ -42,7 +42,7 @@ final class TlsSessionLimiter {
     }
   }
 
-  /** Makes worthless what was given out so far. */
+  /** Invalidates all session tickets issued so far. */
   synchronized void forgetAll() {
     for (OpenSslSessionContext context : servers) {
       try {
