@@ -31,6 +31,7 @@ import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.state.ListenerSet;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.ShardStateMachine;
 import io.seatkeeper.replication.state.SnapshotScheduler;

@@ -1,4 +1,4 @@
-package io.seatkeeper.replication.cluster;
+package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.ChangeListener;
@@ -9,17 +9,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The listeners that receive every log entry. */
-final class ListenerSet {
+public final class ListenerSet {
   private static final Logger LOGGER = LoggerFactory.getLogger(ListenerSet.class);
 
   private final CopyOnWriteArrayList<ChangeListener> listeners = new CopyOnWriteArrayList<>();
 
-  Shard.Subscription add(ChangeListener listener) {
+  public Shard.Subscription add(ChangeListener listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
   }
 
-  void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
+  public void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
     for (ChangeListener listener : listeners) {
       try {
         listener.onEntry(index, logMillis, wallMillis, changes);
@@ -34,7 +34,7 @@ final class ListenerSet {
     }
   }
 
-  void onReplaced(long index) {
+  public void onReplaced(long index) {
     for (ChangeListener listener : listeners) {
       try {
         listener.onReplaced(index);
