@@ -10,7 +10,7 @@ import java.nio.file.Path;
 final class BaselineQueueHandler {
   private BaselineQueueHandler() {}
 
-  /** Takes a port, and the files of what a node answered who read the line and who joined it. */
+  /** Takes a port, and the files with a node's responses to a poll and to a join. */
   public static void main(String[] arguments) throws IOException {
     RecordedResponse line = RecordedResponse.of(Files.readAllBytes(Path.of(arguments[1])));
     RecordedResponse joined = RecordedResponse.of(Files.readAllBytes(Path.of(arguments[2])));

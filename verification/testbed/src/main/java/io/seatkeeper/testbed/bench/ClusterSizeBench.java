@@ -40,20 +40,13 @@ final class ClusterSizeBench {
   private final Consumer<String> progress;
   private int events;
 
-  /**
-   * How to sell, and how often.
-   *
-   * @param turns of each cluster
-   * @param warmSeconds how long each sells before; that does not count
-   * @param mostSeconds how long one sale may take
-   */
+  /** Turns and warm-up are per cluster; the time limit is per sale. */
   record Options(int fans, int turns, long warmSeconds, long mostSeconds) {}
 
   /**
-   * A measurement on clusters that were started, with one shard each.
+   * The clusters must be running, with one shard each.
    *
-   * @param processorTime what a process, by its id, has taken since its start
-   * @param progress is told what happens, a line each
+   * @param processorTime total CPU time by process id
    */
   ClusterSizeBench(
       List<LocalCluster> clusters,
@@ -68,18 +61,13 @@ final class ClusterSizeBench {
     this.progress = progress;
   }
 
-  /** What a process of this machine has taken since its start; nothing when it is gone. */
+  /** Returns a process's total CPU time, or zero if it has exited. */
   static Duration processorTime(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
         .orElse(Duration.ZERO);
   }
 
-  /**
-   * Measures.
-   *
-   * @throws OnSaleException when the house cannot be sold or counted
-   */
   ClusterSizeReport measure(long diskWritesPerSecond)
       throws OnSaleException, IOException, InterruptedException {
     for (LocalCluster cluster : clusters) {
@@ -115,7 +103,6 @@ final class ClusterSizeBench {
     return Math.ceilDiv(endNanos - System.nanoTime(), TimeUnit.SECONDS.toNanos(1));
   }
 
-  /** A sale of another event on the same drawing. */
   private MultiEventLoadRun open(LocalCluster cluster, long mostSeconds)
       throws OnSaleException, IOException, InterruptedException {
     String event = NAME + "-" + ++events;
@@ -160,7 +147,6 @@ final class ClusterSizeBench {
     return now.free() + now.held() > 0;
   }
 
-  /** What every process that has to do with a cluster's sale has taken, by name. */
   private Map<String, Duration> taken(LocalCluster cluster) {
     Map<String, Duration> taken = new LinkedHashMap<>();
     for (LocalClusterStatus.Member member : cluster.view().members()) {

@@ -100,7 +100,7 @@ public final class ClusterSizeBenchCommand implements Callable<Integer> {
     return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }
 
-  /** One after the other: the next one looks for ports that are free while this one has its own. */
+  /** Clusters must start in sequence, so that each finds the earlier ones' ports taken. */
   private static LocalCluster start(NodeLauncher launcher, int count)
       throws IOException, InterruptedException {
     System.out.println("Starting " + count + (count == 1 ? " node ..." : " nodes ..."));

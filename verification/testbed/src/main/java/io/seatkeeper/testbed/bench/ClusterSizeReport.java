@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param turns in the order they were measured
  */
 record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) {
-  /** The name of the process that the fans are in. */
+  /** The name of the buyers' process. */
   static final String FANS = "fans";
 
   ClusterSizeReport {
@@ -30,9 +30,8 @@ record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) 
   /**
    * One sale.
    *
-   * @param leader the node that led
-   * @param cpuSeconds processor time from the first fan to the last sale, by process
-   * @param idleCpuSeconds what the clusters took meanwhile whose turn it was not
+   * @param cpuSeconds CPU time from the first buyer to the last sale, by process
+   * @param idleCpuSeconds CPU time of the other clusters meanwhile
    */
   record Turn(
       int nodes,
@@ -48,7 +47,6 @@ record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) 
       return sale.sold() / sale.seconds();
     }
 
-    /** What all nodes together took for each sold seat, in milliseconds. */
     double nodesCpuMillisPerSeat() {
       double seconds =
           cpuSeconds.entrySet().stream()
@@ -62,7 +60,6 @@ record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) 
       return sale.ok() && sale.soldOut();
     }
 
-    /** A line for people. */
     String text() {
       String processes =
           cpuSeconds.entrySet().stream()
@@ -107,7 +104,7 @@ record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) 
     }
   }
 
-  /** Whether every sale sold all and was counted right. */
+  /** Whether every sale sold out and passed verification. */
   boolean ok() {
     return turns.stream().allMatch(Turn::ok);
   }
@@ -122,7 +119,6 @@ record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) 
         turns.stream().filter(turn -> turn.nodes() == nodes).map(figure::applyAsDouble).toList());
   }
 
-  /** The end of a measurement, in a few lines. */
   String text() {
     StringBuilder text = new StringBuilder();
     for (int nodes : sizes()) {
@@ -146,7 +142,6 @@ record ClusterSizeReport(int cores, long diskWritesPerSecond, List<Turn> turns) 
         .toString();
   }
 
-  /** One JSON object on one line. */
   String json() {
     JsonArray medians = new JsonArray();
     for (int nodes : sizes()) {

@@ -16,7 +16,6 @@ public final class ContinuousSaleVerifier {
   private @Nullable SaleConsistencyCount last;
   private long nextNanos = System.nanoTime() + EVERY_NANOS;
 
-  /** Counts a sale. */
   @FunctionalInterface
   public interface Counting {
     SaleConsistencyCount count() throws OnSaleException, InterruptedException;
@@ -27,7 +26,7 @@ public final class ContinuousSaleVerifier {
     running.cancel(false);
   }
 
-  /** What was counted last, in words; begins the next count when it is time. Does not wait. */
+  /** Formats the last result, and starts the next check if it is due. Does not block. */
   public String line() {
     if (running.isDone()) {
       if (!running.isCompletedExceptionally()) {
@@ -49,7 +48,7 @@ public final class ContinuousSaleVerifier {
             count.acknowledged());
   }
 
-  /** A count that cannot be made, while the node is away, is made the next time. */
+  /** A check that fails while the node is down is repeated in the next round. */
   private CompletableFuture<SaleConsistencyCount> start() {
     CompletableFuture<SaleConsistencyCount> result = new CompletableFuture<>();
     Thread.startVirtualThread(

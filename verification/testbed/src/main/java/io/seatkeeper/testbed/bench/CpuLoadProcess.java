@@ -33,11 +33,7 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
     this.process = process;
   }
 
-  /**
-   * Starts it.
-   *
-   * @param prefix of its command, such as what keeps it on a core
-   */
+  /** Starts the process with a command prefix, such as {@code taskset}. */
   static CpuLoadProcess start(List<String> prefix) throws IOException {
     return new CpuLoadProcess(
         new ProcessBuilder(command(prefix))
@@ -52,12 +48,11 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
     return command;
   }
 
-  /** Whether it runs. */
   boolean alive() {
     return process.isAlive();
   }
 
-  /** What it has had of the core so far; near one half. */
+  /** Returns the share of the core used so far, about one half. */
   double share() {
     long nanos = process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
     return (double) nanos / (System.nanoTime() - startNanos);
@@ -76,7 +71,6 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
     }
   }
 
-  /** The program itself. */
   public static void main(String[] arguments) throws IOException {
     Half half = new Half();
     for (int number = 0; number < THREADS; number++) {
@@ -103,12 +97,12 @@ final class CpuLoadProcess implements ShutdownCleanup.Part {
     }
   }
 
-  /** Half of each period. What was not had in one is not made up for in the next. */
+  /** Half of each period. Unused time does not carry over. */
   private static final class Half {
     private long period;
     private long leftNanos;
 
-    /** Takes some time that was used; how long to rest now. */
+    /** Charges used CPU time, and returns the nanoseconds to sleep. */
     synchronized long take(long nanos) {
       long nowNanos = System.nanoTime();
       long now = Math.floorDiv(nowNanos, PERIOD_NANOS);

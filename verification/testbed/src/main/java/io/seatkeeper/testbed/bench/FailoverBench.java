@@ -42,14 +42,10 @@ final class FailoverBench {
   }
 
   /**
-   * Measures on a cluster that was started.
+   * Measures on a running cluster.
    *
-   * @param runs how many leaders are killed, and then how many leaderships moved
-   * @param freeze whether leaders stand still instead, as on a machine that is gone
-   * @param warmSeconds how long clients hold and release before
-   * @param progress is told what happens, a line each
-   * @throws OnSaleException when clients are not answered any more
-   * @throws IOException when the cluster does not do what it is told
+   * @param runs the number of leader kills, and of transfers
+   * @param freeze whether to pause leaders instead, as if their machine were down
    */
   static FailoverReport measure(
       LocalCluster cluster,
@@ -133,7 +129,7 @@ final class FailoverBench {
     return gapMillis;
   }
 
-  /** The longest time without a hold, once all clients get some again and have for a while. */
+  /** Returns the longest gap between holds in milliseconds, once all clients have recovered. */
   private static double gap(SteadyHoldWorkload workload)
       throws OnSaleException, InterruptedException {
     workload.awaitEveryClient(BACK_MILLIS);
@@ -159,7 +155,7 @@ final class FailoverBench {
     throw new IllegalStateException("no node is called " + name);
   }
 
-  /** Waits until a node that was started again has come as far as its leader was then. */
+  /** Waits until a restarted node has reached the leader's current index. */
   private void awaitCaughtUp(String name) throws IOException, InterruptedException {
     long wanted =
         cluster

@@ -32,14 +32,12 @@ record FailoverReport(
     transfers = List.copyOf(transfers);
   }
 
-  /** Whether the cluster is back as soon as it is promised to be. */
   boolean ok() {
     return Median.of(kills) < KILL_MEDIAN_MILLIS
         && most(kills) <= KILL_MOST_MILLIS
         && Median.of(transfers) < TRANSFER_MEDIAN_MILLIS;
   }
 
-  /** The end of a measurement, in a few lines. */
   String text() {
     return String.format(
         Locale.ROOT,
@@ -63,7 +61,6 @@ record FailoverReport(
         ok() ? "as promised" : "NOT AS PROMISED");
   }
 
-  /** One JSON object on one line. */
   String json() {
     return new JsonObject()
         .put("nodes", nodes)

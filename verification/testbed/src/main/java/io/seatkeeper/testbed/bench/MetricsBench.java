@@ -15,23 +15,18 @@ final class MetricsBench {
   private final Subject off;
   private final Consumer<String> progress;
 
-  /** Somebody whose throughput is measured. */
   @FunctionalInterface
   interface Subject {
-    /** Does as much as it can for a while; requests a second. */
+    /** Runs at full speed, and returns requests per second. */
     double run() throws OnSaleException, InterruptedException;
   }
 
-  /**
-   * @param progress is told what happens, a line each
-   */
   MetricsBench(Subject on, Subject off, Consumer<String> progress) {
     this.on = on;
     this.off = off;
     this.progress = progress;
   }
 
-  /** Runs so many pairs. */
   List<MetricsOverheadReport.Pair> measure(int count) throws OnSaleException, InterruptedException {
     List<MetricsOverheadReport.Pair> pairs = new ArrayList<>();
     for (int number = 0; number < count; number++) {

@@ -23,7 +23,7 @@ record MetricsBenchNode(BenchNode node, HttpClient client, int connections, long
     implements MetricsBench.Subject {
   private static final String EVENT = "metered";
 
-  /** Each run makes more outcomes than fit for a day: they may be forgotten soon. */
+  /** A run produces too many outcomes to retain them for a day. */
   private static final long RETRY_MILLIS = 5_000;
 
   /** As often as an eager monitoring would. */
@@ -44,7 +44,6 @@ record MetricsBenchNode(BenchNode node, HttpClient client, int connections, long
     return new MetricsBenchNode(node, client, connections, runSeconds);
   }
 
-  /** Does as much as it can; nothing of it counts. */
   void warm(long seconds) throws OnSaleException, InterruptedException {
     hold(0, seconds);
   }

@@ -14,7 +14,6 @@ import java.util.Locale;
  * @param pairs in the order they were measured
  */
 record MetricsOverheadReport(int cores, long diskWritesPerSecond, List<Pair> pairs) {
-  /** The fewest pairs that say anything. */
   static final int FEWEST_PAIRS = 3;
 
   private static final double MAX_COST = 0.05;
@@ -35,14 +34,9 @@ record MetricsOverheadReport(int cores, long diskWritesPerSecond, List<Pair> pai
     }
   }
 
-  /**
-   * Two runs.
-   *
-   * @param onPerSecond requests to hold and to release that were answered with the meters on
-   * @param offPerSecond the same with them off
-   */
+  /** Holds and releases per second, with metrics and without. */
   record Pair(double onPerSecond, double offPerSecond) {
-    /** What part of the throughput the meters took; below 0 where chance gave some. */
+    /** Returns the share of throughput lost to metrics. Noise can make it negative. */
     double cost() {
       return 1 - onPerSecond / offPerSecond;
     }
@@ -71,12 +65,10 @@ record MetricsOverheadReport(int cores, long diskWritesPerSecond, List<Pair> pai
     return pairs.stream().mapToDouble(Pair::logRatio).average().orElseThrow();
   }
 
-  /** Whether the meters cost at most what they may, as far as these runs can tell. */
   boolean ok() {
     return upperCost() <= MAX_COST;
   }
 
-  /** The end of a measurement, in a few lines. */
   String text() {
     return String.format(
         Locale.ROOT,
@@ -94,7 +86,6 @@ record MetricsOverheadReport(int cores, long diskWritesPerSecond, List<Pair> pai
         ok() ? "as promised" : "NOT AS PROMISED");
   }
 
-  /** One JSON object on one line. */
   String json() {
     JsonArray all = new JsonArray();
     for (Pair pair : pairs) {

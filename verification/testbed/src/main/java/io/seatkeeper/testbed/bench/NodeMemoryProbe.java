@@ -21,20 +21,11 @@ final class NodeMemoryProbe {
 
   private NodeMemoryProbe() {}
 
-  /**
-   * What it has of the machine's memory now.
-   *
-   * @throws IOException when this machine does not tell
-   */
   static long residentBytes(long pid) throws IOException {
     return number(RESIDENT, Files.readString(Path.of("/proc", String.valueOf(pid), "status")));
   }
 
-  /**
-   * What is left on its heap after a collection, which this causes.
-   *
-   * @throws IOException when the JDK's {@code jcmd} cannot ask it
-   */
+  /** Forces a collection with {@code jcmd}. */
   static long liveHeapBytes(long pid) throws IOException, InterruptedException {
     jcmd(pid, "GC.run");
     return number(USED, jcmd(pid, "GC.heap_info"));

@@ -29,7 +29,7 @@ final class OverloadBench {
 
   private static final int SEATS_EACH = 2;
 
-  /** People served at once: the more, the more share a write of the log, up to a point. */
+  /** Concurrent buyers. Up to a point, more of them share each log write. */
   private static final int[] AT_ONCE = {64, 256, 1024};
 
   private static final int WARM_AT_ONCE = 256;
@@ -48,14 +48,11 @@ final class OverloadBench {
   private final Consumer<String> progress;
 
   /**
-   * How to measure.
+   * The benchmark's options.
    *
-   * @param nodeCore where the node runs
-   * @param loadCore where this process runs
    * @param warmSeconds the longest warm-up
-   * @param seconds how long a storm lasts
-   * @param turns measurements of each storm
-   * @param connections that the load has
+   * @param seconds the duration of an overload phase
+   * @param turns measurements of each phase
    * @param compete whether another program takes half of the node's core
    */
   record Options(
@@ -67,11 +64,6 @@ final class OverloadBench {
       int connections,
       boolean compete) {}
 
-  /**
-   * A measurement.
-   *
-   * @param progress is told what happens, a line each
-   */
   OverloadBench(Options options, NodeLauncher launcher, Consumer<String> progress) {
     this.options = options;
     this.launcher = launcher;
@@ -142,7 +134,7 @@ final class OverloadBench {
     return generator.serve(atOnce, BEST_SECONDS).seatsPerSecond();
   }
 
-  /** The most is measured before and after: machines, too, are quicker at one time than another. */
+  /** The peak is measured before and after, because the machine's speed varies. */
   private Storm storm(NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
       throws OnSaleException, IOException, InterruptedException {
     double best = best(generator, atOnce);

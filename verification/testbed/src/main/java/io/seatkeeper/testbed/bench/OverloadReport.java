@@ -20,21 +20,19 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
   private static final double REFUSED_MILLIS = 100;
   private static final int NORMAL_SECONDS = 5;
 
-  /** What one remembered outcome and its audit record may take on the heap, with air. */
+  /** The heap allowed for one retained outcome and its audit record, with a margin. */
   private static final long REMEMBERED_BYTES = 400;
 
   private static final long SLACK_BYTES = 16L * 1024 * 1024;
 
-  /** The node's memory: its heap after a collection, and what it had of the machine's. */
+  /** The node's live heap and resident memory. */
   record Memory(
       long heapBytesBefore, long heapBytesAfter, long rssBytesBefore, long rssBytesAfter) {}
 
   /**
-   * One storm.
+   * One overload phase, between two periods of normal load.
    *
-   * @param best the most seats that it sold a second, shortly before and after on average
-   * @param before a calm time before it
-   * @param after the same calm time right after it
+   * @param best the mean of the peak seats per second before and after
    */
   record Storm(
       double best,
@@ -42,7 +40,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
       OpenLoopStatistics during,
       OpenLoopStatistics after,
       Memory memory) {
-    /** Seconds in a row that must be as before: a single one may be so by chance. */
+    /** Consecutive normal seconds that count as recovery; a single one may be chance. */
     private static final int IN_A_ROW = 3;
 
     private static final double AS_MANY = 0.9;
@@ -66,8 +64,8 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
     }
 
     /**
-     * How long after the storm's end the node did again what it did before: let as many in, as
-     * quickly, and refused nobody. As long as was looked at where it never did.
+     * Returns the time until throughput and latency were normal again, without rejections; the
+     * whole observed time if they never were.
      */
     int normalAfterSeconds() {
       List<OpenLoopStatistics.Second> seconds = after.seconds();
@@ -88,7 +86,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
           && second.holdP99Millis() <= Math.max(2 * p99Millis, p99Millis + 20);
     }
 
-    /** Whether the heap grew by no more than what must be remembered of what was carried out. */
+    /** Whether the heap grew by no more than the retained outcomes need. */
     boolean memoryFlat() {
       long changes = 2 * (during.people().gotThrough() + after.people().gotThrough());
       return memory.heapBytesAfter() - memory.heapBytesBefore()
@@ -201,12 +199,10 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
     return Math.max(three.best(), ten.best());
   }
 
-  /** Whether what is promised under overload held. */
   boolean ok() {
     return three.kept() && ten.kept();
   }
 
-  /** For people. */
   String text() {
     String competing =
         competingShare > 0
@@ -226,7 +222,6 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
         ten.text());
   }
 
-  /** One JSON object on one line. */
   String json() {
     return new JsonObject()
         .put("cores", cores)

@@ -12,16 +12,11 @@ import java.util.concurrent.TimeUnit;
 record PinnedCpuCore(int number) {
   private static final long PATIENCE_SECONDS = 10;
 
-  /** What starts a process on this core, in front of its command. */
   List<String> prefix() {
     return List.of("taskset", "-c", String.valueOf(number));
   }
 
-  /**
-   * Keeps this process, with all the threads it has and will have, on the core.
-   *
-   * @throws IOException when that cannot be done here
-   */
+  /** Also pins all current and future threads. */
   void keepThisProcess() throws IOException, InterruptedException {
     String pid = String.valueOf(ProcessHandle.current().pid());
     Process pinning =

@@ -36,23 +36,15 @@ final class QueueBench {
   private final Consumer<String> progress;
 
   /**
-   * How to measure.
+   * The benchmark's options. Windows and warm-up are per server, for joins and for polls.
    *
-   * @param clients how many ask at once
-   * @param joiners how many join the node's line at once: they wait for each other there
-   * @param seconds how long a window lasts
-   * @param windows of each server, for joins and for looks
-   * @param warmSeconds for each of these before
-   * @param people how many join between the two looks at the node's memory, at least
+   * @param joiners concurrent joins on the node, which batches them
+   * @param seconds the duration of a window
+   * @param people the minimum number of joins between the two heap measurements
    */
   record Options(
       int clients, int joiners, long seconds, int windows, long warmSeconds, long people) {}
 
-  /**
-   * A measurement.
-   *
-   * @param progress is told what happens, a line each
-   */
   QueueBench(Options options, Consumer<String> progress) {
     this.options = options;
     this.progress = progress;

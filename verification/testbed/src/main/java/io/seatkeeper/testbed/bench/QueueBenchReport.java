@@ -12,7 +12,6 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
   static final double JOINS_WANTED = 0.4;
   static final double LOOKS_WANTED = 0.8;
 
-  /** Windows of both servers. */
   record Pair(List<Measurement> node, List<Measurement> bare) {
     Pair {
       node = List.copyOf(node);
@@ -25,11 +24,7 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
     }
   }
 
-  /**
-   * What people who joined left behind.
-   *
-   * @param heapBytes what a collection left on the node's heap, less what it left before
-   */
+  /** The growth of the live heap and of the log after a number of joins. */
   record Growth(long people, long heapBytes, long logEntries) {}
 
   private static double median(

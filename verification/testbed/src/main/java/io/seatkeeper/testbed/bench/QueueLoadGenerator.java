@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class QueueLoadGenerator
     implements AutoCloseable, ClosedLoopDriver.Workload<QueueLoadGenerator.Person> {
-  /** People join several at a time: until all are under way nothing counts. */
+  /** Not measured: joins are batched, so it takes a while until all clients are active. */
   private static final long RAMP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final int SLIP_CHARACTERS = 43;
@@ -38,17 +38,11 @@ final class QueueLoadGenerator
   private long joined;
   private byte[] lastAnswer = {};
 
-  /** Somebody with a connection. */
   static final class Person {
     private long askedNanos;
   }
 
-  /**
-   * People at a server, which is a process, for an event's line.
-   *
-   * @param lookers how many look at it at once, no more than join
-   * @param joiners how many join it at once
-   */
+  /** Opens one connection per joiner. There must be no more pollers than joiners. */
   QueueLoadGenerator(InetSocketAddress address, long pid, String event, int lookers, int joiners)
       throws IOException {
     this.lookers = lookers;
@@ -75,11 +69,7 @@ final class QueueLoadGenerator
     return ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
   }
 
-  /**
-   * Has all of them join, or look, again and again.
-   *
-   * @throws IOException when the server does something else than it is asked for
-   */
+  /** Measures one window of joins or polls. */
   ClosedLoopDriver.Measurement run(boolean join, long seconds) throws IOException {
     joining = join;
     asking = true;
@@ -90,7 +80,6 @@ final class QueueLoadGenerator
     return window;
   }
 
-  /** Has people join until so many have in all. */
   void joinUpTo(long people) throws IOException {
     joining = true;
     asking = true;
@@ -101,12 +90,10 @@ final class QueueLoadGenerator
     settle();
   }
 
-  /** How many have joined. */
   long joined() {
     return joined;
   }
 
-  /** The last answer as it came. */
   byte[] lastAnswer() {
     return lastAnswer;
   }

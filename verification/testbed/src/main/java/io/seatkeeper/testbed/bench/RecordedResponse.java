@@ -17,7 +17,6 @@ record RecordedResponse(int status, List<CharSequence> headers, Buffer body) {
     headers = List.copyOf(headers);
   }
 
-  /** An answer as it came over the wire. */
   static RecordedResponse of(byte[] answer) {
     String text = new String(answer, ISO_8859_1);
     int end = text.indexOf(END);

@@ -57,11 +57,6 @@ final class WatchersBench {
     this.progress = progress;
   }
 
-  /**
-   * Measures.
-   *
-   * @throws OnSaleException when the node or the gateway does not do what it is told
-   */
   WatchersReport measure() throws OnSaleException, IOException, InterruptedException {
     Path folder = launcher.folder();
     int gatewayPort = FreePort.any();
@@ -119,7 +114,7 @@ final class WatchersBench {
     return new WatchersReport(watched, Files.size(log) - logBytes, gateway.alive());
   }
 
-  /** Waits until it is true of everybody, or for long enough; of how many it is. */
+  /** Waits until the count includes every watcher, or times out. Returns the count. */
   private int await(
       SimulatedMapWatchers watchers, long version, ToIntFunction<SimulatedMapWatchers.Count> what)
       throws InterruptedException {
@@ -133,7 +128,6 @@ final class WatchersBench {
     return count;
   }
 
-  /** The event's version, by its map. */
   private static long version(URI url) throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       HttpRequest map =

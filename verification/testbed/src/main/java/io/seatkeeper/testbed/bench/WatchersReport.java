@@ -13,12 +13,10 @@ record WatchersReport(Shown shown, long logBytes, boolean alive) {
   private static final long MAX_BYTES = 15 * 1024;
 
   /**
-   * While they watched.
+   * The state while the watchers were connected.
    *
-   * @param people who watched
-   * @param told who was told of the last change
-   * @param heapBytes what a collection left on the heap, less what it left before they came
-   * @param residentBytes what the process had of the machine's memory
+   * @param told watchers that received the last change
+   * @param heapBytes the growth of the live heap
    */
   record Shown(int people, int told, long heapBytes, long residentBytes) {
     long heapBytesEach() {

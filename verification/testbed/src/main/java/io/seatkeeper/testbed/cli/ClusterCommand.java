@@ -160,9 +160,7 @@ public final class ClusterCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Starts Prometheus and Alertmanager; what gives the alerts that came since it was asked last.
-   */
+  /** Starts Prometheus and Alertmanager. The supplier returns the alerts since its last call. */
   private Supplier<List<String>> monitor(
       LocalMonitoring watch, LocalCluster cluster, ShutdownCleanup ending)
       throws IOException, InterruptedException {
@@ -180,7 +178,6 @@ public final class ClusterCommand implements Callable<Integer> {
     return alerts;
   }
 
-  /** Shows how the nodes fare, and what alerts come, until somebody wants it to end. */
   private static void show(LocalCluster cluster, Supplier<List<String>> alerts)
       throws InterruptedException {
     TerminalDisplay terminalDisplay =

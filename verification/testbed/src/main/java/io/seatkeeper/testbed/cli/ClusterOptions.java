@@ -1,6 +1,5 @@
 package io.seatkeeper.testbed.cli;
 
-import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.NumberBounds;
 
 /** Validates the node and shard counts of a local cluster. */
@@ -10,11 +9,6 @@ final class ClusterOptions {
 
   private ClusterOptions() {}
 
-  /**
-   * Refuses numbers that make no cluster here.
-   *
-   * @throws CommandException naming option and bounds
-   */
   static void check(int nodes, int shards) {
     NumberBounds.check("--nodes", nodes, 1, MAX_NODES);
     NumberBounds.check("--shards", shards, 1, MAX_SHARDS);

@@ -10,14 +10,14 @@ import java.util.Locale;
 final class DemoWaitingRoom {
   static final int USUAL_FANS = 20_000;
 
-  /** People in line look at it now and then: they share connections, as behind a proxy. */
+  /** Queued buyers poll rarely, so they share connections, as behind a proxy. */
   static final int CONNECTIONS = 2_000;
 
   private static final Duration DOORS = Duration.ofSeconds(45);
   private static final Duration DRAW = Duration.ofSeconds(10);
   private static final Duration INSIDE = Duration.ofSeconds(60);
 
-  /** Nobody watches: what fans have walked away from comes back soon. */
+  /** For unattended runs: abandoned holds expire soon. */
   private static final Duration INSIDE_IN_HASTE = Duration.ofSeconds(10);
 
   private DemoWaitingRoom() {}
@@ -29,7 +29,6 @@ final class DemoWaitingRoom {
     setup.announce(event, Instant.now().plus(DOORS));
   }
 
-  /** What a newcomer can do. */
   static String invitation(int fans) {
     return String.format(
         Locale.ROOT,

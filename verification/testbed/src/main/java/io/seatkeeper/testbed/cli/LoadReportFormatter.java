@@ -10,15 +10,14 @@ import java.util.StringJoiner;
 public final class LoadReportFormatter {
   private static final int BAR = 40;
 
-  /** From here on a machine has nothing left for more. */
+  /** The CPU utilisation at which a machine is saturated. */
   private static final double BUSY = 0.9;
 
-  /** Buyers feel such a wait for their seats. */
+  /** The hold latency that buyers notice. */
   private static final double FELT_MILLIS = 1_000;
 
   private LoadReportFormatter() {}
 
-  /** The end of a sale, in a few lines. */
   public static String of(LoadReport report) {
     StringBuilder text = new StringBuilder();
     text.append(
@@ -65,7 +64,7 @@ public final class LoadReportFormatter {
     return text.toString();
   }
 
-  /** What is left unsold is no fault by itself, and nothing to be content with either. */
+  /** Unsold seats are not a fault, but not a success either. */
   private static String verdict(LoadReport report, String well) {
     if (!report.ok()) {
       return "NOT WELL";
@@ -73,14 +72,12 @@ public final class LoadReportFormatter {
     return report.soldOut() ? well : "the count is right";
   }
 
-  /** Whether the machine was too slow for what was asked of it, and buyers felt it. */
   private static boolean isBeyondThisMachine(LoadReport report) {
     boolean turnedAway = report.askedToWait() * 10 > report.attempts();
     boolean felt = report.holdP99Millis() >= FELT_MILLIS || turnedAway || !report.soldOut();
     return report.strain().machineBusy() >= BUSY && felt;
   }
 
-  /** Each event's end on a line. */
   static String byEvent(Map<String, LoadReport> reports) {
     StringJoiner lines = new StringJoiner(System.lineSeparator());
     reports.forEach(
@@ -102,7 +99,6 @@ public final class LoadReportFormatter {
     return lines.toString();
   }
 
-  /** The state of a sale, on one line. */
   static String line(SaleProgress progress) {
     return String.format(
         Locale.ROOT,

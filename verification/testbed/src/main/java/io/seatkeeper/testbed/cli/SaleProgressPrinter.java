@@ -33,7 +33,7 @@ final class SaleProgressPrinter implements AutoCloseable {
     }
   }
 
-  /** Prints no more; what is being printed is printed to its end. */
+  /** Waits for a line that is being printed. */
   @Override
   public void close() {
     closing.countDown();

@@ -124,7 +124,6 @@ public final class SimulateCommand implements Callable<Integer> {
     return seed != null ? 1 : DEFAULT_SEEDS;
   }
 
-  /** The command that shows a seed again. */
   private String replay(long failed) {
     StringBuilder command = new StringBuilder("./seatkeeper simulate --seed ").append(failed);
     if (steps != Options.USUAL.steps()) {

@@ -27,16 +27,12 @@ final class TerminalDisplay {
     this.terminal = terminal;
   }
 
-  /** Shows the state of a sale; what was shown before it goes, on a terminal. */
+  /** On a terminal, replaces the previous progress lines. */
   void show(SaleProgress progress, int fans, String keys) {
     show(progress, fans, List.of(), keys);
   }
 
-  /**
-   * {@link #show(SaleProgress, int, String)}, with more to see on a terminal.
-   *
-   * @param more lines below those about the sale
-   */
+  /** Also shows additional lines below the progress, on a terminal. */
   void show(SaleProgress progress, int fans, List<String> more, String keys) {
     if (!terminal) {
       if (progress.elapsedMillis() - lastPlainMillis >= PLAIN_EVERY_MILLIS) {
@@ -86,12 +82,11 @@ final class TerminalDisplay {
     drawn = lines.size();
   }
 
-  /** Whether what is shown can be drawn over. */
   boolean terminal() {
     return terminal;
   }
 
-  /** Says something that stays. */
+  /** Prints a line that is not redrawn. */
   void say(String text) {
     clear();
     output.println(text);

@@ -26,8 +26,7 @@ final class TerminalKeyReader implements AutoCloseable {
   }
 
   /**
-   * Whether a person sits in front of standard input and output. Which Java gives a console where
-   * there is no terminal has changed twice, so that both answers are taken.
+   * Without a terminal, Java versions differ in whether there is a console; both cases are handled.
    */
   @SuppressWarnings("SystemConsoleNull")
   static boolean onTerminal() {
@@ -35,7 +34,6 @@ final class TerminalKeyReader implements AutoCloseable {
     return console != null && console.isTerminal();
   }
 
-  /** Begins to read. */
   static TerminalKeyReader read() {
     String settings = onTerminal() ? stty("-g") : "";
     TerminalKeyReader reader = new TerminalKeyReader(settings);
@@ -64,7 +62,7 @@ final class TerminalKeyReader implements AutoCloseable {
     return key == null ? 0 : key;
   }
 
-  /** Gives the terminal back as it was. */
+  /** Restores the terminal's settings. */
   @Override
   public void close() {
     if (!settings.isEmpty()) {

@@ -22,13 +22,7 @@ public record AdminCommandResult(int exitCode, String words) {
   private static final long MAX_SECONDS = 60;
   private static final int WORDS_TAIL = 5;
 
-  /**
-   * Runs it to its end.
-   *
-   * @param folder where its output is kept while it runs
-   * @param build whose it is
-   * @throws IOException when it cannot be started or does not end
-   */
+  /** Runs the command to completion, with its output in a temporary file in the folder. */
   public static AdminCommandResult run(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(NodeProcess.javaCommand(build));

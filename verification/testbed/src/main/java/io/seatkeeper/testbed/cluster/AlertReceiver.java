@@ -30,18 +30,17 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
     server.start();
   }
 
-  /** One that only this machine reaches. */
+  /** Listens on loopback only. */
   public static AlertReceiver open() throws IOException {
     return new AlertReceiver(
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0));
   }
 
-  /** Where it is reached. */
   public URI url() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/alerts");
   }
 
-  /** What was said since the last call, a line an alert; what is too much is left out. */
+  /** Returns one line per alert since the last call. Alerts beyond the buffer are dropped. */
   public List<String> take() {
     List<String> taken = new ArrayList<>();
     for (String line = lines.poll(); line != null; line = lines.poll()) {
@@ -59,7 +58,7 @@ public final class AlertReceiver implements ShutdownCleanup.Part {
     }
   }
 
-  /** A message in words, a line an alert; none when it is no message of Alertmanager. */
+  /** Returns one line per alert; none if the text is not an Alertmanager message. */
   static List<String> words(String json) {
     List<String> words = new ArrayList<>();
     try {

@@ -39,12 +39,7 @@ public final class AttachedProcess implements ProcessSupervisor.Child, ShutdownC
     this.log = log;
   }
 
-  /**
-   * Starts a program.
-   *
-   * @param command the program and its arguments
-   * @param log gets what it says, added to
-   */
+  /** Starts a program, and appends its output to the log. */
   public static AttachedProcess start(List<String> command, Path log) throws IOException {
     List<String> whole = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
     whole.addAll(command);

@@ -14,7 +14,8 @@ import java.util.Optional;
 public interface ClusterProcessFactory {
   /**
    * Several JVMs that share a few cores compile for as long as they sell: three nodes and their
-   * fans on two cores sold 17,794 seats in 54 s with the quick compiler alone, in 128 s with both.
+   * buyers on two cores sold 17,794 seats in 54 s with the quick compiler alone, in 128 s with
+   * both.
    */
   NodeProcess.Surroundings SHARED_MACHINE =
       Runtime.getRuntime().availableProcessors() < 8
@@ -22,7 +23,6 @@ public interface ClusterProcessFactory {
               List.of(), Map.of("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"))
           : NodeProcess.Surroundings.NONE;
 
-  /** The real ones. */
   ClusterProcessFactory PROCESSES = processes(SHARED_MACHINE);
 
   /**
@@ -44,7 +44,6 @@ public interface ClusterProcessFactory {
     return processes(new NodeProcess.Surroundings(List.of(), Map.of("JDK_JAVA_OPTIONS", options)));
   }
 
-  /** Real processes in other surroundings. */
   static ClusterProcessFactory processes(NodeProcess.Surroundings surroundings) {
     return new ClusterProcessFactory() {
       @Override
@@ -68,22 +67,14 @@ public interface ClusterProcessFactory {
   }
 
   /**
-   * Starts a node and waits until it answers.
+   * Starts a node with options for {@code serve}, and waits until it responds.
    *
-   * @param build what it runs
-   * @param options of {@code serve}
-   * @throws IOException when it does not start; the message holds what it said last
+   * @throws IOException if it does not start; the message has its last output
    */
   ProcessSupervisor.Child serve(LocalNode node, ProgramClasspath build, List<String> options)
       throws IOException, InterruptedException;
 
-  /**
-   * Runs {@code admin} to its end.
-   *
-   * @param folder for what it says while it runs
-   * @param build whose {@code admin}
-   * @throws IOException when it cannot be run
-   */
+  /** Runs {@code admin} to completion, with its output in a temporary file in the folder. */
   AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException, InterruptedException;
 
@@ -97,6 +88,5 @@ public interface ClusterProcessFactory {
     return "";
   }
 
-  /** HAProxy, where it is installed. */
   Optional<Path> haproxy();
 }

@@ -46,7 +46,7 @@ public final class ClusterStatusFormatter {
     return lines;
   }
 
-  /** What changes seldom, on one line: every node's state and every shard's leader. */
+  /** Returns every node's state and every shard's leader, on one line. */
   public static String line(LocalClusterStatus status) {
     String states =
         status.members().stream()

@@ -13,7 +13,7 @@ public final class ExecutableFinder {
 
   private ExecutableFinder() {}
 
-  /** Where a program is that may have one of these names, the preferred one first. */
+  /** Tries the names in order of preference. */
   public static Optional<Path> find(String... names) {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
     List<String> folders =

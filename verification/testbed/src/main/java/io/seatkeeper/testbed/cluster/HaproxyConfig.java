@@ -16,19 +16,15 @@ import java.util.List;
  * reason given in {@code deploy/haproxy/haproxy.cfg}.
  */
 final class HaproxyConfig {
-  /** Where nobody says how many files a process may open. */
+  /** Used if the file descriptor limit is unknown. */
   private static final long USUAL_FILES = 1024;
 
-  /** A connection is one to the client and one to a node. */
+  /** File descriptors per connection: one to the client and one to a node. */
   private static final int FILES = 2;
 
   private HaproxyConfig() {}
 
-  /**
-   * The file's text.
-   *
-   * @param port where it listens, on loopback
-   */
+  /** Returns a configuration that listens on loopback. */
   static String text(int port, List<LocalNode> nodes) {
     StringBuilder text = new StringBuilder();
     text.append(

@@ -9,16 +9,10 @@ import java.util.Optional;
 final class HaproxyProcess {
   private HaproxyProcess() {}
 
-  /** The program, where it is installed. */
   static Optional<Path> program() {
     return ExecutableFinder.find("haproxy");
   }
 
-  /**
-   * Starts it.
-   *
-   * @param log gets what it says, added to
-   */
   static AttachedProcess start(Path program, Path config, Path log) throws IOException {
     return AttachedProcess.start(List.of(program.toString(), "-db", "-f", config.toString()), log);
   }

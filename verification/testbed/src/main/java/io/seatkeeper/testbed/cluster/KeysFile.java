@@ -11,20 +11,10 @@ public final class KeysFile {
 
   private KeysFile() {}
 
-  /**
-   * The secret key in it.
-   *
-   * @throws IOException when there is none
-   */
   public static String secretKey(Path file) throws IOException {
     return key(file, SECRET_KEY_PREFIX, "secret");
   }
 
-  /**
-   * The public key in it.
-   *
-   * @throws IOException when there is none
-   */
   public static String publicKey(Path file) throws IOException {
     return key(file, PUBLIC_KEY_PREFIX, "public");
   }

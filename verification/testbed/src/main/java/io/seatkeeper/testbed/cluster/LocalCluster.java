@@ -34,7 +34,7 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   private static final long JOIN_MILLIS = 90_000;
   private static final long JOIN_AGAIN_MILLIS = 250;
 
-  /** It is given again, so it need not wait long itself. */
+  /** A short timeout, because the command is retried. */
   private static final List<String> ENTER = List.of("--seconds", "20");
 
   private final Options options;
@@ -49,13 +49,12 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   private boolean closed;
 
   /**
-   * What to start.
+   * The cluster's layout.
    *
-   * @param shards how many shards; what is in the folder already has its number
-   * @param front whether people come: whether HAProxy is wanted in front, where it is installed
-   * @param port where it listens; the nodes are behind it
-   * @param folder where everything is kept
-   * @param restarts how long a node that has ended stays away
+   * @param shards ignored if the folder already has a cluster
+   * @param front whether to run HAProxy in front, if it is installed
+   * @param port HAProxy's port; the nodes use later ones
+   * @param restarts the delay before an exited node is restarted
    */
   public record Options(
       int nodes, int shards, boolean front, int port, Path folder, Backoff restarts) {
@@ -77,18 +76,11 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     this.poller = LocalClusterPoller.start(nodes, this::supervisorOrNull);
   }
 
-  /**
-   * Prepares a cluster; {@link #start} starts it. In between it can be given to whoever closes it
-   * when this program is told to end.
-   *
-   * @param log is told what happens, a line each
-   * @throws IOException when the folder cannot be used
-   */
+  /** Prepares a cluster, so that it can be registered for cleanup before {@link #start}. */
   public static LocalCluster in(Options options, Consumer<String> log) throws IOException {
     return in(options, ClusterProcessFactory.PROCESSES, log);
   }
 
-  /** {@link #in(Options, Consumer)}, made of something else. */
   public static LocalCluster in(
       Options options, ClusterProcessFactory factory, Consumer<String> log) throws IOException {
     return new LocalCluster(options, factory, log);
@@ -129,21 +121,12 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     startBalancer();
   }
 
-  /**
-   * Joins a node whose directory was emptied, as a new one; it does not run.
-   *
-   * @throws IOException when it cannot join; the message says why
-   */
+  /** Joins a stopped node with an emptied directory as a new member. */
   public void rejoin(String name) throws IOException, InterruptedException {
     join(node(name), "join", List.of());
   }
 
-  /**
-   * {@link #rejoin}, as a platform does that exchanged the machine: {@code admin enter} goes before
-   * each start.
-   *
-   * @throws IOException when it cannot enter; the message says why
-   */
+  /** Like {@link #rejoin}, but with {@code admin enter}, which platforms run before each start. */
   public void enter(String name) throws IOException, InterruptedException {
     join(node(name), "enter", ENTER);
   }
@@ -159,7 +142,6 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     return node;
   }
 
-  /** A node by its name. */
   public LocalNode node(String name) {
     return nodes.stream()
         .filter(node -> node.name().equals(name))
@@ -222,11 +204,7 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     builds.watch(node);
   }
 
-  /**
-   * Has all nodes run a build; before {@link #start}.
-   *
-   * @throws IOException when that cannot be kept
-   */
+  /** Sets the build of all nodes. Call it before {@link #start}. */
   public void runs(ProgramClasspath build) throws IOException {
     for (LocalNode node : nodes) {
       node.build(build);
@@ -275,38 +253,34 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     }
   }
 
-  /** How the cluster looked a moment ago. */
+  /** Returns the last polled status. */
   public LocalClusterStatus view() {
     return poller.view();
   }
 
-  /** Waits until it looks as wanted; false when it does not in time. */
+  /** Returns false on timeout. */
   public boolean await(long millis, Predicate<LocalClusterStatus> wanted)
       throws InterruptedException {
     return poller.await(millis, wanted);
   }
 
-  /** Its nodes, the first one first. */
   public List<LocalNode> nodes() {
     return List.copyOf(nodes);
   }
 
-  /** Where the nodes answer. */
   public List<URI> urls() {
     return nodes.stream().map(LocalNode::url).toList();
   }
 
-  /** Where people look: HAProxy where there is one, the first node otherwise. */
+  /** Returns HAProxy's URL, or else the first node's. */
   public URI front() {
     return balanced() ? URI.create("http://localhost:" + options.port()) : nodes.getFirst().url();
   }
 
-  /** Whether HAProxy stands in front. */
   public synchronized boolean balanced() {
     return balancer != null;
   }
 
-  /** What keeps a node running. */
   public ProcessSupervisor supervisor(String name) {
     ProcessSupervisor supervisor = supervisorOrNull(name);
     if (supervisor == null) {
@@ -319,11 +293,6 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     return supervisors.get(name);
   }
 
-  /**
-   * Moves the leadership of a shard, as planned.
-   *
-   * @throws IOException when that is refused
-   */
   public void transfer(String shard, String to) throws IOException, InterruptedException {
     admin(nodes.getFirst(), "transfer", List.of("--shard", shard, "--to", to));
   }
@@ -338,7 +307,7 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     return KeysFile.secretKey(keysFile());
   }
 
-  /** Ends all in order: what is in front first, then the nodes, the last one first. */
+  /** Stops HAProxy, then the nodes in reverse order. */
   @Override
   public void close() {
     List<ProcessSupervisor> ending = new ArrayList<>();

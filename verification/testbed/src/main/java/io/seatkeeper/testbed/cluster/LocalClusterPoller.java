@@ -29,11 +29,7 @@ final class LocalClusterPoller implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("cluster watch").daemon().unstarted(this::watch);
   }
 
-  /**
-   * Begins to look.
-   *
-   * @param supervisors what keeps a node running; null while nothing does
-   */
+  /** The function returns null for a node that has no supervisor yet. */
   static LocalClusterPoller start(
       List<LocalNode> nodes, Function<String, @Nullable ProcessSupervisor> supervisors) {
     LocalClusterPoller poller = new LocalClusterPoller(nodes, supervisors);
@@ -41,12 +37,11 @@ final class LocalClusterPoller implements AutoCloseable {
     return poller;
   }
 
-  /** How the cluster looked a moment ago. */
   LocalClusterStatus view() {
     return localClusterStatus;
   }
 
-  /** Waits until the cluster looks as wanted; false when it does not in time. */
+  /** Returns false on timeout. */
   boolean await(long millis, Predicate<LocalClusterStatus> wanted) throws InterruptedException {
     long startNanos = System.nanoTime();
     while (!wanted.test(localClusterStatus)) {
@@ -83,7 +78,6 @@ final class LocalClusterPoller implements AutoCloseable {
     return new LocalClusterStatus(members);
   }
 
-  /** Looks no more. */
   @Override
   public void close() {
     thread.interrupt();

@@ -10,10 +10,8 @@ import java.util.TreeSet;
 
 /** The status of a local cluster at one moment: its processes and what its nodes report. */
 public record LocalClusterStatus(List<Member> members) {
-  /** One node. */
   public record Member(
       String name, URI url, ProcessSupervisor.Status process, NodeReadiness health) {
-    /** Its replica of a shard, when it says that it has one. */
     public Optional<ShardHealth> replica(String shard) {
       return health.shards().stream().filter(each -> each.shard().equals(shard)).findFirst();
     }
@@ -31,12 +29,11 @@ public record LocalClusterStatus(List<Member> members) {
     return List.copyOf(names);
   }
 
-  /** A node by its name. */
   public Optional<Member> member(String name) {
     return members.stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
-  /** Who leads a shard; of two who say so, the one that has come further. */
+  /** If two nodes claim leadership, returns the one with the higher index. */
   public Optional<Member> leader(String shard) {
     Member leader = null;
     long furthest = -1;
@@ -50,7 +47,6 @@ public record LocalClusterStatus(List<Member> members) {
     return Optional.ofNullable(leader);
   }
 
-  /** Whether every node is ready. */
   public boolean ready() {
     return members.stream().allMatch(member -> member.health().ready());
   }

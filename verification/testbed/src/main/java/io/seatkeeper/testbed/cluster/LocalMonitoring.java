@@ -38,7 +38,6 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
   private final List<ProcessSupervisor> supervisors = new ArrayList<>();
   private boolean closed;
 
-  /** Where both are installed. */
   public record Programs(Path prometheus, Path alertmanager) {
     /**
      * Looks for them.
@@ -70,22 +69,15 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
     }
   }
 
-  /**
-   * Prepares them; {@link #start} starts them.
-   *
-   * @param folder where their files and data are kept
-   */
   public LocalMonitoring(Programs programs, Path folder) {
     this.programs = programs;
     this.folder = folder;
   }
 
   /**
-   * Starts both; returns when they answer.
+   * Starts both programs, and waits until they respond.
    *
-   * @param nodes what is watched
-   * @param webhook where alerts go
-   * @throws IOException when they do not answer; the message holds what they said last
+   * @throws IOException if one does not; the message has its last output
    */
   public void start(List<LocalNode> nodes, URI webhook) throws IOException, InterruptedException {
     Files.createDirectories(folder);
@@ -111,12 +103,10 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
     awaitReady("Prometheus", prometheus(), supervisors.getLast());
   }
 
-  /** Where Prometheus answers. */
   public URI prometheus() {
     return URI.create("http://" + HOST + ":" + prometheusPort);
   }
 
-  /** Where Alertmanager answers. */
   public URI alertmanager() {
     return URI.create("http://" + HOST + ":" + alertmanagerPort);
   }

@@ -16,7 +16,7 @@ import java.util.List;
  * files with this cluster's addresses.
  */
 final class MonitoringFiles {
-  /** What operators get and this program brings along, word for word. */
+  /** The files shipped to operators that are used unchanged. */
   static final List<String> AS_THEY_ARE =
       List.of("prometheus.yml", "rules/cluster.yml", "rules/sale.yml", "rules/upkeep.yml");
 
@@ -33,11 +33,9 @@ final class MonitoringFiles {
   }
 
   /**
-   * Writes them.
+   * Writes the files.
    *
-   * @param nodes what is watched
-   * @param alertmanager where Prometheus sends alerts, {@code host:port}
-   * @param webhook where Alertmanager sends them
+   * @param alertmanager {@code host:port}
    */
   static MonitoringFiles write(Path folder, List<LocalNode> nodes, String alertmanager, URI webhook)
       throws IOException {
@@ -56,7 +54,7 @@ final class MonitoringFiles {
     return folder.resolve("prometheus.yml");
   }
 
-  /** What Prometheus shows to people who follow an alert's link. */
+  /** Returns the folder of the runbooks that alerts link to. */
   Path pages() {
     return folder.resolve(RUNBOOKS).resolveSibling("");
   }

@@ -29,24 +29,20 @@ final class NodeBuildWatcher implements AutoCloseable {
   private final Map<String, LocalNode> watched = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /**
-   * A watch over nothing yet.
-   *
-   * @param supervisors what keeps a node running; null while nothing does
-   */
+  /** The function returns null for a node that has no supervisor yet. */
   NodeBuildWatcher(Function<String, @Nullable ProcessSupervisor> supervisors) {
     this.supervisors = supervisors;
     Thread.ofPlatform().name("build watch").daemon().start(this::run);
   }
 
-  /** The build that a node is to run, which it is started with now. */
+  /** Returns a node's assigned build, and records that it starts with it. */
   ProgramClasspath taken(LocalNode node) throws IOException {
     ProgramClasspath build = node.build();
     taken.put(node, build);
     return build;
   }
 
-  /** Begins to look at a node that is supervised, and says so in its folder. */
+  /** Watches a supervised node, and writes this process's id to its folder. */
   void watch(LocalNode node) throws IOException {
     Files.writeString(node.keeperFile(), ProcessHandle.current().pid() + "\n", UTF_8);
     watched.put(node.name(), node);

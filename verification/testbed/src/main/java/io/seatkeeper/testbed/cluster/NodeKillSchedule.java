@@ -8,11 +8,7 @@ public final class NodeKillSchedule {
   private final SplittableRandom random;
   private long nextMillis;
 
-  /**
-   * A plan.
-   *
-   * @param everyMillis 0 for none at all
-   */
+  /** An interval of 0 disables kills. */
   public NodeKillSchedule(long everyMillis, long seed) {
     this.everyMillis = everyMillis;
     this.random = new SplittableRandom(seed);

@@ -11,7 +11,6 @@ public final class ShutdownCleanup implements AutoCloseable {
   private final Deque<Part> parts = new ArrayDeque<>();
   private boolean ended;
 
-  /** A thing to end. */
   public interface Part extends AutoCloseable {
     @Override
     void close();
@@ -19,7 +18,7 @@ public final class ShutdownCleanup implements AutoCloseable {
 
   private ShutdownCleanup() {}
 
-  /** An ending that also comes with Ctrl-C and SIGTERM. */
+  /** Returns a cleanup that also runs on Ctrl-C and SIGTERM. */
   public static ShutdownCleanup atExit() {
     ShutdownCleanup ending = new ShutdownCleanup();
     Runtime.getRuntime()
@@ -28,9 +27,9 @@ public final class ShutdownCleanup implements AutoCloseable {
   }
 
   /**
-   * Adds a thing to end.
+   * Registers a resource.
    *
-   * @throws IllegalStateException when the end has come; the thing is ended
+   * @throws IllegalStateException if cleanup has run; the resource is closed
    */
   public synchronized <T extends Part> T add(T part) {
     if (ended) {
@@ -41,7 +40,7 @@ public final class ShutdownCleanup implements AutoCloseable {
     return part;
   }
 
-  /** Ends everything; nothing happens the second time. Whoever comes second waits. */
+  /** Idempotent. A concurrent caller waits for the first. */
   @Override
   public synchronized void close() {
     ended = true;

@@ -32,11 +32,8 @@ public final class BaselineHttpPeer extends VerticleBase {
   }
 
   /**
-   * Starts a program that {@link #serve serves}, in a process of its own on the nodes' Java.
-   *
-   * @param port its first argument
-   * @param more its other arguments
-   * @throws IOException when it does not start
+   * Starts a main class that calls {@link #serve}, on the nodes' Java. Its arguments are the port
+   * and the paths.
    */
   public static AttachedProcess startProcess(Class<?> program, int port, Path log, Path... more)
       throws IOException, InterruptedException {
@@ -50,7 +47,6 @@ public final class BaselineHttpPeer extends VerticleBase {
     return server;
   }
 
-  /** Where such a program listens. */
   public static InetSocketAddress addressOf(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }

@@ -32,11 +32,6 @@ final class BaselineHttpServer {
 
   private BaselineHttpServer() {}
 
-  /**
-   * Starts it in a process of its own, on the same Java as the nodes.
-   *
-   * @throws IOException when it does not start
-   */
   static BenchmarkedSystem startProcess(int port, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
     TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-bare-"));
@@ -53,7 +48,6 @@ final class BaselineHttpServer {
         Integer.MAX_VALUE);
   }
 
-  /** Serves on a port of this machine until it is ended. */
   public static void main(String[] arguments) {
     BaselineHttpPeer.serve(Integer.parseInt(arguments[0]), BaselineHttpServer::answer);
   }

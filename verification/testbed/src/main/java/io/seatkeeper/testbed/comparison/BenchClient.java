@@ -17,7 +17,7 @@ final class BenchClient {
   private int secondSeat;
   private byte[] pass = NOTHING;
 
-  /** When it wanted to ask what it asks now. */
+  /** The intended send time of the current request. */
   long wantedNanos;
 
   private enum Step {
@@ -26,11 +26,7 @@ final class BenchClient {
     RELEASE
   }
 
-  /**
-   * A client that begins now.
-   *
-   * @param number unlike that of every other client of the system; above 0
-   */
+  /** The number must be positive, and unique among the system's clients. */
   BenchClient(long number, BenchWorkload workload, BenchProtocol benchProtocol) {
     this.number = number;
     this.workload = workload;
@@ -50,13 +46,11 @@ final class BenchClient {
     return secondSeat;
   }
 
-  /** Gives it seats that it did not choose. */
   void take(int first, int second) {
     firstSeat = first;
     secondSeat = second;
   }
 
-  /** What the system wants to see with each request. */
   byte[] pass() {
     return pass;
   }
@@ -65,12 +59,10 @@ final class BenchClient {
     pass = newPass;
   }
 
-  /** Whether it has seats that it must release before it goes. */
   boolean holds() {
     return step == Step.RELEASE;
   }
 
-  /** Its next request. */
   ByteBuffer ask() {
     if (workload == BenchWorkload.ECHO) {
       return benchProtocol.look();
@@ -95,10 +87,9 @@ final class BenchClient {
   }
 
   /**
-   * Reads the answer.
+   * Returns false if the system was overloaded and the request must be repeated.
    *
-   * @return whether it is one; who was turned away asks again
-   * @throws IOException when the system did something else than it was asked for
+   * @throws IOException if the response is unexpected
    */
   boolean hear() throws IOException {
     if (benchProtocol.turnedAway()) {

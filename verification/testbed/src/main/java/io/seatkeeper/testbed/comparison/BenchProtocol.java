@@ -13,49 +13,40 @@ import org.jspecify.annotations.Nullable;
 interface BenchProtocol {
   ResponseParser parser();
 
-  /** Makes a new connection ready; it still waits for answers. */
+  /** Prepares a new connection, which is still blocking. */
   default void greet(SocketChannel channel) throws IOException {
     // Most protocols begin with the first request.
   }
 
-  /** What a client must ask first, once; null for nothing. */
+  /** Returns the request that each client sends first, once; null for none. */
   default @Nullable ByteBuffer enter() {
     return null;
   }
 
-  /** What the client got for that. */
   default void entered(BenchClient benchClient) throws IOException {
     throw new IllegalStateException("nobody has to enter");
   }
 
-  /** Holds the shopper's two seats. */
   ByteBuffer hold(BenchVenueLayout layout, BenchClient benchClient);
 
-  /** Holds the best two seats there are. */
   ByteBuffer holdBest(BenchVenueLayout layout, BenchClient benchClient);
 
-  /** Releases the shopper's two seats. */
   ByteBuffer release(BenchVenueLayout layout, BenchClient benchClient);
 
-  /** Asks for something that costs the system next to nothing. */
+  /** Encodes a request that costs the system almost nothing. */
   ByteBuffer look();
 
-  /** Whether the answer says that the system has no time now: nothing was done. */
+  /** Whether the request was shed without effect. */
   default boolean turnedAway() {
     return false;
   }
 
   /**
-   * Whether the answer says that it was done, and not that the seats are gone.
+   * Returns true on success, and false if the seats are taken.
    *
-   * @throws IOException when it says anything else
+   * @throws IOException on any other response
    */
   boolean granted() throws IOException;
 
-  /**
-   * Gives a shopper the seats that the answer names, the best ones.
-   *
-   * @throws IOException when it names none
-   */
   void takeBest(BenchClient benchClient) throws IOException;
 }

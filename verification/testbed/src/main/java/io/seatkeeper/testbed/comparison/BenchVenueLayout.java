@@ -30,12 +30,11 @@ public enum BenchVenueLayout {
     return key;
   }
 
-  /** What a seat is called in the drawing, by its number from 0. */
+  /** Returns the label of a seat, numbered from 0. */
   public static String label(int seat) {
     return (seat / SEATS_A_ROW + 1) + "-" + (seat % SEATS_A_ROW + 1);
   }
 
-  /** The house as an organiser would upload it. */
   public static byte[] drawing() {
     JsonArray rows = new JsonArray();
     for (int row = 0; row < SEATS / SEATS_A_ROW; row++) {

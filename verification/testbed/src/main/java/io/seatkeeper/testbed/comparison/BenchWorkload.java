@@ -26,7 +26,6 @@ public enum BenchWorkload {
     return words;
   }
 
-  /** Which house it is done in. */
   BenchVenueLayout house() {
     return switch (this) {
       case BEST_AVAILABLE2 -> BenchVenueLayout.HOT;
@@ -35,7 +34,7 @@ public enum BenchWorkload {
     };
   }
 
-  /** Out of how many seats people choose, from the first one on. */
+  /** Returns the number of seats to choose from, starting at the first. */
   int seats() {
     return this == FIGHT20 ? 20 : BenchVenueLayout.SEATS;
   }

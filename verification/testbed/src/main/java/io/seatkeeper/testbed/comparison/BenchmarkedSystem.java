@@ -7,19 +7,17 @@ import java.util.List;
 interface BenchmarkedSystem {
   BenchmarkedSystemKind kind();
 
-  /** Where its servers listen. */
   List<InetSocketAddress> addresses();
 
-  /** How to talk to it; for one thread. */
+  /** Returns a protocol instance for one thread. */
   BenchProtocol dialect();
 
-  /** How many connections so many clients share. */
   int connections(int clients);
 
-  /** The processes whose time is what it costs, with all that they start. */
+  /** Returns the processes whose CPU time counts, with their descendants'. */
   List<Long> processes();
 
-  /** How many entries its logs have had; 0 for a system that does not say. */
+  /** Returns the total number of log entries; 0 if the system does not report it. */
   default long entries() throws InterruptedException {
     return 0;
   }

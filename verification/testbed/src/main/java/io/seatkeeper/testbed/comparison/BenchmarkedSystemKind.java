@@ -20,7 +20,7 @@ public enum BenchmarkedSystemKind {
     this.key = key;
   }
 
-  /** What of this build it is compared with: as many nodes as it has. */
+  /** Returns this build's system with the same number of nodes. */
   BenchmarkedSystemKind counterpart() {
     return switch (this) {
       case POSTGRES3, SEATKEEPER3, EARLIER3 -> SEATKEEPER3;

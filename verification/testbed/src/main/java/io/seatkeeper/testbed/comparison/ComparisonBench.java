@@ -19,10 +19,10 @@ public final class ComparisonBench {
   private static final long FIRST_NUMBER = 1;
   private static final long ROUND_SECONDS = 6;
 
-  /** How much of a core the compilers of a system that is warm may take. */
+  /** The share of a core that a warm system's JIT compilers may take. */
   private static final long CALM_PERCENT = 10;
 
-  /** How many times the wanted warming may last, while a system compiles. */
+  /** The factor by which the warm-up may be extended while a system compiles. */
   private static final long LONGEST_WARM = 10;
 
   private final Options options;
@@ -30,17 +30,15 @@ public final class ComparisonBench {
   private long nextNumber = FIRST_NUMBER;
 
   /**
-   * What to measure.
+   * The benchmark's options.
    *
-   * @param clients how many at once; each number is a measurement of its own
-   * @param seconds how long a window lasts
-   * @param windows of each system, for each work and number of clients
-   * @param warmSeconds how long each system works before at least, all kinds of work together
-   * @param onSchedule whether each system is also measured at half of what it did at most, with
-   *     requests that come whatever it does
-   * @param askLeader whether clients ask only the node that leads
-   * @param earlier what {@link BenchmarkedSystemKind#EARLIER} and {@link
-   *     BenchmarkedSystemKind#EARLIER3} run
+   * @param clients concurrency levels, each measured separately
+   * @param seconds the duration of a window
+   * @param windows per system, workload and concurrency level
+   * @param warmSeconds the minimum warm-up per system, over all workloads
+   * @param onSchedule whether to also measure in an open loop, at half the peak rate
+   * @param askLeader whether clients send requests only to the leader
+   * @param earlier the other build to compare with
    */
   public record Options(
       List<BenchWorkload> works,
@@ -59,22 +57,11 @@ public final class ComparisonBench {
     }
   }
 
-  /**
-   * A measurement.
-   *
-   * @param progress is told what happens, a line each
-   */
   public ComparisonBench(Options options, Consumer<String> progress) {
     this.options = options;
     this.progress = progress;
   }
 
-  /**
-   * Starts the systems and measures them.
-   *
-   * @param cleanup gets what must be ended
-   * @throws IOException when a system does not start, or does something else than it is asked for
-   */
   public ComparisonReport measure(ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     List<BenchmarkedSystem> peers = new ArrayList<>();

@@ -17,10 +17,9 @@ public final class ComparisonReport {
   private final Map<Run, List<Window>> windows = new LinkedHashMap<>();
 
   /**
-   * What one figure is about.
+   * The key of a measurement.
    *
-   * @param onSchedulePerSecond how many requests came a second; 0 when clients asked as fast as
-   *     they were answered
+   * @param onSchedulePerSecond the open-loop request rate; 0 for a closed loop
    */
   record Run(
       BenchWorkload work, BenchmarkedSystemKind system, int clients, double onSchedulePerSecond) {
@@ -42,7 +41,7 @@ public final class ComparisonReport {
     return Median.of(measured.stream().map(figure::applyAsDouble).toList());
   }
 
-  /** The most that a system did a second, of all numbers of clients. */
+  /** Returns a system's peak rate over all concurrency levels. */
   double mostPerSecond(BenchWorkload work, BenchmarkedSystemKind system) {
     return windows.keySet().stream()
         .filter(run -> run.work() == work && run.system() == system && !run.onSchedule())
@@ -51,7 +50,6 @@ public final class ComparisonReport {
         .orElse(0);
   }
 
-  /** A table for people. */
   public String text() {
     StringBuilder text = new StringBuilder();
     String title = "";
@@ -123,7 +121,6 @@ public final class ComparisonReport {
             entry.switches());
   }
 
-  /** One JSON object. */
   public String json() {
     JsonArray results = new JsonArray();
     JsonArray onSchedule = new JsonArray();

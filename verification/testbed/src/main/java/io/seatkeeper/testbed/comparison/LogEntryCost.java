@@ -29,7 +29,7 @@ record LogEntryCost(double millis, double requests, double switches) {
     }
 
     /**
-     * @param serverMicros processor time of one request meanwhile
+     * @param serverMicros CPU time of one request meanwhile
      */
     LogEntryCost read(double serverMicros) throws InterruptedException {
       double millis = time.sinceBegin().toNanos() / 1e6;

@@ -15,11 +15,9 @@ public final class PortWaiter {
   private PortWaiter() {}
 
   /**
-   * Waits.
+   * Waits until the handshake succeeds.
    *
-   * @param name of the server, for people
-   * @param greeting fails while the server is not ready
-   * @throws IOException when it ends or is not ready in time; it is ended
+   * @throws IOException if the server exits or times out; it is then stopped
    */
   public static void await(
       String name, ProcessSupervisor.Child server, InetSocketAddress address, Greeting greeting)
@@ -40,7 +38,6 @@ public final class PortWaiter {
     }
   }
 
-  /** What to tell people who do not have a server. */
   public static String missing(String name, String debianPackage) {
     return name
         + " is not installed (Debian: apt install "

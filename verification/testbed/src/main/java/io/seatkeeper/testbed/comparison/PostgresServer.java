@@ -37,7 +37,7 @@ public record PostgresServer(
 
   private static final String LOG = ".log";
 
-  /** What the first server says of each standby whose answer counts. */
+  /** The primary's log message for each standby that counts towards the quorum. */
   private static final String JOINED = "is now a candidate for quorum synchronous standby";
 
   /**
@@ -118,7 +118,7 @@ public record PostgresServer(
     }
   }
 
-  /** What is changed first by whoever tunes it; all that makes writes durable is as installed. */
+  /** Returns the usual tuning. Durability settings keep their defaults. */
   private static List<String> settings(Path folder) {
     return List.of(
         "listen_addresses=127.0.0.1",
@@ -154,7 +154,7 @@ public record PostgresServer(
     return name.matches("\\d{1,4}") ? Integer.parseInt(name) : 0;
   }
 
-  /** What runs a command as somebody who may run it; the folder is given to them. */
+  /** As root, gives the folder to PostgreSQL's user and returns the prefix that switches to it. */
   private static List<String> user(Path folder) throws IOException {
     if (!"root".equals(System.getProperty("user.name"))) {
       return List.of();

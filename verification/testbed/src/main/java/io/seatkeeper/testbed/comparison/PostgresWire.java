@@ -33,7 +33,6 @@ public final class PostgresWire implements ResponseParser {
   private final ByteBuffer answer = ByteBuffer.wrap(bytes);
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
 
-  /** A prepared statement. */
   public static final class Statement {
     private final byte[] name;
     private final String sql;
@@ -125,13 +124,13 @@ public final class PostgresWire implements ResponseParser {
     return Arrays.copyOf(bytes, answer.position());
   }
 
-  /** The server says that it is ready, and has said everything before. */
+  /** A response ends with ReadyForQuery. */
   @Override
   public boolean complete() {
     return find('Z') >= 0;
   }
 
-  /** Where a message of a kind begins; -1 when there is none. */
+  /** Returns the offset of a message of that type, or -1. */
   private int find(char kind) {
     int at = 0;
     while (at + HEAD <= answer.position()) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /** The Redis protocol, with the scripts of a shop that stores its seats in Redis. */
 final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
-  /** A key a seat, which ends by itself with the hold. */
+  /** One key per seat, which expires with the hold. */
   static final String HOLD =
       "if redis.call('EXISTS', KEYS[1], KEYS[2]) > 0 then return 0 end "
           + "redis.call('SET', KEYS[1], ARGV[1], 'PX', 900000) "
@@ -89,7 +89,6 @@ final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
     return buffer.flip();
   }
 
-  /** Writes a command as Redis reads it. */
   static void write(ByteBuffer to, String command, String first, String... others) {
     StringBuilder text = new StringBuilder(256);
     text.append('*').append(2 + others.length).append("\r\n");

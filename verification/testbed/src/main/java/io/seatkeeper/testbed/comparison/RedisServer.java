@@ -19,7 +19,7 @@ import java.util.List;
  * response is sent.
  */
 final class RedisServer {
-  /** A house whose seats are all free, and one whose seats are all sold. */
+  /** A venue whose seats are all free, and one whose seats are all sold. */
   private static final String FILL =
       "for seat = 0, ARGV[1] - 1 do redis.call('ZADD', ARGV[2], seat, seat) "
           + "redis.call('SET', ARGV[3] .. seat, 'sold') end return 1";
@@ -28,11 +28,6 @@ final class RedisServer {
 
   private RedisServer() {}
 
-  /**
-   * Starts it on a folder of its own.
-   *
-   * @throws IOException when it is not installed or does not start
-   */
   static BenchmarkedSystem start(int port, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
     Path program =

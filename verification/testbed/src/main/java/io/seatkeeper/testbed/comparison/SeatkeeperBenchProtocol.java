@@ -51,7 +51,7 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   private final Map<BenchVenueLayout, byte[]> releases = new EnumMap<>(BenchVenueLayout.class);
   private long requests;
 
-  /** What clients say to nodes at an address, with a test workspace's secret key. */
+  /** The key must be a test workspace's secret key. */
   SeatkeeperBenchProtocol(InetSocketAddress to, String secretKey) {
     byte[] name = new byte[6];
     new SecureRandom().nextBytes(name);
@@ -131,7 +131,6 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
     return Objects.requireNonNull(requested.get(layout));
   }
 
-  /** Writes all up to the body. */
   private void begin(byte[] request, int bodyLength) {
     buffer.clear().put(request);
     PaddedNumber.write(buffer, requests++, NUMBER_DIGITS);

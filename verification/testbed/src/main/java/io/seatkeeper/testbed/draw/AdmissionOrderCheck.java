@@ -17,7 +17,6 @@ final class AdmissionOrderCheck {
   private final Map<Fault, List<Integer>> faults = new EnumMap<>(Fault.class);
   private int guests;
 
-  /** What can be wrong with somebody who was let in. */
   private enum Fault {
     PLACE("place", "Let in without a place in line"),
     ANOTHER("another", "Let in with a place that is not of their slip, but another's"),
@@ -72,7 +71,7 @@ final class AdmissionOrderCheck {
             draw.entries().size()));
   }
 
-  /** Whose time inside is over may stand behind everybody once more. */
+  /** A visitor whose session has ended may rejoin at the back of the queue. */
   private boolean hasJoinedAgain(int before, int batch) {
     return batch > before && draw.drawOf(batch) == null;
   }

@@ -21,11 +21,6 @@ final class DrawParticipantsCheck {
     this.verdict = verdict;
   }
 
-  /**
-   * Checks.
-   *
-   * @param progress is told how far it is, a line each
-   */
   void check(Consumer<String> progress) throws InterruptedException {
     if (shown.batches().size() < draw.batches() || draw.batches() < draw.firstBatch()) {
       verdict.wrong("line", "The node does not show all batches of the draw.");
@@ -108,7 +103,7 @@ final class DrawParticipantsCheck {
     }
   }
 
-  /** Only the first part begins with the line's hash; the others would go on from any. */
+  /** Only the first part begins with the queue's hash; the others would go on from any. */
   private static String wrongSeed(SortedSet<Integer> parts) {
     return parts.size() == 1 && parts.getFirst() == 0
         ? "The seed is of another line: it was not made from this line's hash."

@@ -20,20 +20,15 @@ final class DrawSeedCheck {
   private DrawSeedCheck() {}
 
   /**
-   * What was found.
+   * The result of the check.
    *
-   * @param wrong the numbers of the parts that do not lead to their milestones, from 0
-   * @param seconds how long one core would need for all of them
+   * @param wrong the parts that do not lead to their milestones, from 0
+   * @param seconds the CPU time of all parts
    */
   record Found(SortedSet<Integer> wrong, double seconds) {}
 
   private record Part(int number, boolean right, long nanos) {}
 
-  /**
-   * Checks all parts.
-   *
-   * @param progress is told how far it is, a line each
-   */
   static Found check(byte[] line, long steps, byte[] milestones, Consumer<String> progress)
       throws InterruptedException {
     SortedSet<Integer> wrong = new TreeSet<>();

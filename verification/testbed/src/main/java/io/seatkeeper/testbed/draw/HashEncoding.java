@@ -11,7 +11,7 @@ final class HashEncoding {
   private HashEncoding() {}
 
   /**
-   * The bytes of a text in base64url, or of a hash in hexadecimal, which the line's document has.
+   * The bytes of a text in base64url, or of a hash in hexadecimal, which the queue's document has.
    *
    * @throws IllegalArgumentException when it is neither
    */

@@ -54,9 +54,9 @@ record PublicQueueDraw(
   /**
    * One draw.
    *
-   * @param batches how many batches had joined when it closed
-   * @param people how many the node says are in it
-   * @param milestones the way to the seed; empty while it is worked out, or for nobody
+   * @param batches the number of batches when it closed
+   * @param people the participants, according to the node
+   * @param milestones of the seed's hash chain; empty while it is computed, or without participants
    */
   record Draw(
       int firstBatch,
@@ -71,7 +71,6 @@ record PublicQueueDraw(
       return people > 0 && milestones.length() == 0;
     }
 
-    /** Where the way to the seed begins. */
     byte[] start() {
       return DrawSeedChain.start(
           line.toArray(), mixed == null ? new byte[0] : mixed.value().toArray());
@@ -79,22 +78,22 @@ record PublicQueueDraw(
   }
 
   /**
-   * What a beacon is to add.
+   * A beacon's contribution to the seed.
    *
-   * @param value empty where it has not
+   * @param value empty if it has not contributed
    */
   record Mixed(DrandBeacon beacon, long round, Bytes value) {}
 
-  /** Somebody who was let in. */
+  /** An admitted visitor. */
   sealed interface Entry {}
 
-  /** Somebody who came past the line. */
+  /** A visitor who bypassed the queue. */
   record Guest() implements Entry {}
 
-  /** A slip, and where it says it is in line. */
+  /** A queue entry and its claimed location. */
   record Place(Bytes slip, int batch, int leaf, Bytes path) implements Entry {}
 
-  /** The draw that a batch is in; null where its people stand in order of coming. */
+  /** Returns a batch's draw; null if its visitors are queued in order of arrival. */
   @Nullable Draw drawOf(int batch) {
     return draws.stream()
         .filter(draw -> draw.firstBatch <= batch && batch < draw.batches)

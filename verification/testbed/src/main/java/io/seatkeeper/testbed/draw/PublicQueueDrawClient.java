@@ -29,7 +29,7 @@ final class PublicQueueDrawClient implements AutoCloseable {
   }
 
   /**
-   * What {@link PublicQueueDraw#of} reads.
+   * Returns the input of {@link PublicQueueDraw#of}.
    *
    * @throws QueueDrawUnavailableException when the node does not answer, or there is no such draw
    */
@@ -70,7 +70,6 @@ final class PublicQueueDrawClient implements AutoCloseable {
     return all;
   }
 
-  /** One of the line's documents. */
   JsonObject get(String what) throws QueueDrawUnavailableException, InterruptedException {
     String key = URLEncoder.encode(event, UTF_8).replace("+", "%20");
     try {

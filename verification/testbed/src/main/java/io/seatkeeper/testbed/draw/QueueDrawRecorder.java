@@ -24,7 +24,7 @@ final class QueueDrawRecorder {
   private long batches;
   private boolean sawOpen;
 
-  /** Keeps a record while it grows: a node that is found out may answer no more. */
+  /** Saves the recording as it grows, since a node that is caught cheating may stop responding. */
   @FunctionalInterface
   interface Keeper {
     void keep(JsonObject seen) throws QueueDrawUnavailableException;
@@ -36,9 +36,7 @@ final class QueueDrawRecorder {
   }
 
   /**
-   * Watches. Once the node has answered, it may be away for any time.
-   *
-   * @return what {@link RecordedDrawCheck} reads
+   * Returns the input of {@link RecordedDrawCheck}. Tolerates any outage after the first response.
    */
   JsonObject watch(Keeper keeper) throws QueueDrawUnavailableException, InterruptedException {
     boolean done = look();
@@ -66,7 +64,7 @@ final class QueueDrawRecorder {
     }
   }
 
-  /** Whether there is nothing more to see. */
+  /** Returns true when the recording is complete. */
   private boolean look() throws QueueDrawUnavailableException, InterruptedException {
     try {
       JsonObject shown = client.get("draw");

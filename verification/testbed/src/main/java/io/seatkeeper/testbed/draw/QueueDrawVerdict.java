@@ -24,12 +24,7 @@ final class QueueDrawVerdict {
     }
   }
 
-  /**
-   * One thing that was checked.
-   *
-   * @param check what it is about, a word
-   * @param says what was found, for people
-   */
+  /** The result of one check, with a one-word name and a message. */
   private record Finding(String check, Weight weight, String says) {
 
     boolean ok() {
@@ -41,7 +36,7 @@ final class QueueDrawVerdict {
     findings.add(new Finding(check, Weight.RIGHT, says));
   }
 
-  /** Says where the proof ends. */
+  /** Notes a limit of the proof. */
   void note(String check, String says) {
     findings.add(new Finding(check, Weight.NOTE, says));
   }
@@ -59,7 +54,6 @@ final class QueueDrawVerdict {
     return findings.stream().allMatch(Finding::ok);
   }
 
-  /** A line for each. */
   String text() {
     StringBuilder text = new StringBuilder();
     findings.forEach(finding -> text.append(finding.weight.word).append(finding.says).append('\n'));

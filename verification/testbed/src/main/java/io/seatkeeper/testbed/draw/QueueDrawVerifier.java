@@ -22,9 +22,8 @@ record QueueDrawVerifier(
   /**
    * Checks a draw.
    *
-   * @param witness what somebody saw while people joined; null for nothing
-   * @param progress is told how far it is, a line each
-   * @throws QueueDrawUnavailableException when there is no seed yet
+   * @param witness a recording made while visitors joined; null for none
+   * @throws QueueDrawUnavailableException if there is no seed yet
    */
   QueueDrawVerdict check(
       PublicQueueDraw shown, @Nullable JsonObject witness, Consumer<String> progress)

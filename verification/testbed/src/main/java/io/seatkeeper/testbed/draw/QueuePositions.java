@@ -7,10 +7,10 @@ import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 
 /** Computes queue positions from hashed queue entries (slips). */
 final class QueuePositions {
-  /** The position of somebody who names no batch, or no leaf, that there is. */
+  /** The result for a batch or leaf that does not exist. */
   static final long NOWHERE = -1;
 
-  /** The position of a slip that is not where it says. */
+  /** The result for an entry that is not at its claimed location. */
   static final long OF_ANOTHER = -2;
 
   private final PublicQueueDraw draw;
@@ -25,12 +25,11 @@ final class QueuePositions {
     }
   }
 
-  /** How many people have joined. */
   long people() {
     return before[before.length - 1];
   }
 
-  /** The position of a slip, from 0, or one of the numbers above. */
+  /** The position of a queue entry, from 0, or one of the numbers above. */
   long position(PublicQueueDraw.Place place) {
     if (place.batch() < 0 || place.batch() >= draw.batches().size()) {
       return NOWHERE;

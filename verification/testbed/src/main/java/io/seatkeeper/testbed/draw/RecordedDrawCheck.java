@@ -22,7 +22,6 @@ final class RecordedDrawCheck {
   private final PublicQueueDraw shown;
   private final QueueDrawVerdict verdict;
 
-  /** What {@link QueueDrawRecorder} has recorded, beside what is shown now. */
   RecordedDrawCheck(JsonObject seen, PublicQueueDraw shown, QueueDrawVerdict verdict) {
     this.seen = seen;
     this.shown = shown;

@@ -112,7 +112,6 @@ public final class VerifyQueueDrawCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  /** A place as somebody got it who joined. */
   private static final class OwnPlace {
     @Option(
         names = "--slip",

@@ -44,10 +44,9 @@ public final class ClockSkewInjector implements AutoCloseable {
   }
 
   /**
-   * A clock that is right so far.
+   * Opens a clock without skew. Each needs its own folder for its control file.
    *
-   * @param folder where its control file lies; one for each clock
-   * @throws FaultUnavailableException where the machine has no libfaketime
+   * @throws FaultUnavailableException if libfaketime is missing
    */
   public static ClockSkewInjector open(Path folder) throws IOException, FaultUnavailableException {
     Path library = library();
@@ -55,7 +54,6 @@ public final class ClockSkewInjector implements AutoCloseable {
     return new ClockSkewInjector(library, folder.resolve("clock"));
   }
 
-  /** The environment of a process with this clock. */
   public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", library.toString(),
@@ -89,7 +87,7 @@ public final class ClockSkewInjector implements AutoCloseable {
     write();
   }
 
-  /** How far the clock is ahead of the machine's. */
+  /** Returns the clock's lead over the machine's. */
   public synchronized Duration offset() {
     settle();
     return Duration.ofMillis(offsetMillis);
@@ -113,7 +111,7 @@ public final class ClockSkewInjector implements AutoCloseable {
     }
   }
 
-  /** By renaming: a process that looks meanwhile sees the old file or the new one, whole. */
+  /** Renames the file into place, so that readers never see a part of it. */
   private void write() {
     String text =
         String.format(

@@ -74,7 +74,6 @@ public final class FullDiskInjector implements AutoCloseable {
     }
   }
 
-  /** Takes all room that is left. */
   public void fill() throws IOException {
     ByteBuffer page = ByteBuffer.allocate(PAGE);
     try (FileChannel file =
@@ -93,17 +92,16 @@ public final class FullDiskInjector implements AutoCloseable {
     }
   }
 
-  /** Gives the room back. */
   public void makeRoom() throws IOException {
     Files.deleteIfExists(filler());
   }
 
-  /** What takes the room; a directory that is emptied meanwhile may lose it too. */
+  /** The file may disappear when the directory is emptied. */
   private Path filler() {
     return directory.resolve("filler");
   }
 
-  /** Takes the file system away, with everything on it. */
+  /** Unmounts the file system, discarding its content. */
   @Override
   public void close() {
     SystemCommand.attempt("umount", "-l", directory.toString());

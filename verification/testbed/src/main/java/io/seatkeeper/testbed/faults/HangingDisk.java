@@ -105,7 +105,6 @@ public final class HangingDisk implements AutoCloseable {
     SystemCommand.attempt("umount", "-l", mounted);
   }
 
-  /** Takes the file system away. */
   @Override
   public void close() {
     letGo(freeze, directory.toString());

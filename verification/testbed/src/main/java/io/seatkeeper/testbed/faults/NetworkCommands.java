@@ -28,7 +28,6 @@ final class NetworkCommands {
     return ip;
   }
 
-  /** Runs lines of {@code ip}. */
   void batch(List<String> lines) {
     SystemCommand.run(String.join("\n", lines) + "\n", ip, "-batch", "-");
   }
@@ -38,7 +37,6 @@ final class NetworkCommands {
     SystemCommand.run(String.join("\n", lines) + "\n", ip, "-n", namespace, "-batch", "-");
   }
 
-  /** Runs a script of {@code nft} in a namespace. */
   void nft(String namespace, String script) {
     SystemCommand.run(script, ip, "netns", "exec", namespace, nft, "-f", "-");
   }

@@ -60,7 +60,6 @@ public final class NetworkFaultInjector implements AutoCloseable {
     return injector;
   }
 
-  /** The nodes' names, in order. */
   public List<String> nodes() {
     return nodes;
   }
@@ -89,7 +88,6 @@ public final class NetworkFaultInjector implements AutoCloseable {
     }
   }
 
-  /** Drops everything between two. */
   public void cutBothWays(String one, String other) {
     cutOneWay(one, other);
     cutOneWay(other, one);

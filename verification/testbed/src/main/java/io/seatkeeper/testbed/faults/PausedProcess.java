@@ -28,7 +28,6 @@ public final class PausedProcess implements AutoCloseable {
     SystemCommand.run("", "sh", "-c", "kill -\"$1\" \"$2\"", "sh", name, String.valueOf(pid));
   }
 
-  /** Lets it go on. */
   @Override
   public void close() {
     resume(pid);

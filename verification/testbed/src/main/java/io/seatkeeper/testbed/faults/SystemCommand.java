@@ -18,7 +18,7 @@ final class SystemCommand {
 
   private SystemCommand() {}
 
-  /** A command that did not do its work; the message is what it said. */
+  /** A failed command. The message has its output. */
   static final class FailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -27,12 +27,7 @@ final class SystemCommand {
     }
   }
 
-  /**
-   * Where a program is.
-   *
-   * @param debianPackage what brings it, for the message
-   * @throws FaultUnavailableException when it is not installed
-   */
+  /** Locates a program, or fails with a message that names its Debian package. */
   static Path find(String program, String debianPackage) throws FaultUnavailableException {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
     return Stream.concat(Stream.of(path.split(File.pathSeparator, -1)), Stream.of(USUAL_FOLDERS))
@@ -50,7 +45,7 @@ final class SystemCommand {
                         + ")"));
   }
 
-  /** Runs a command that may fail; what it said. */
+  /** Returns the command's output; empty if it fails. */
   static String attempt(String... command) {
     try {
       return run("", command);
@@ -60,10 +55,9 @@ final class SystemCommand {
   }
 
   /**
-   * Runs a command.
+   * Returns the command's output.
    *
-   * @return what it said
-   * @throws FailedException when it did not do its work
+   * @throws FailedException if it fails
    */
   static String run(String input, String... command) {
     try {

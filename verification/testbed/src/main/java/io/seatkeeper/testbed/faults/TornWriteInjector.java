@@ -42,13 +42,7 @@ public final class TornWriteInjector {
     this.bytes = ByteBuffer.wrap(bytes);
   }
 
-  /**
-   * What was torn.
-   *
-   * @param position where the torn entry begins
-   * @param length how long the entry was to be
-   * @param written how many bytes of it reached the disk
-   */
+  /** A torn entry: its offset, its full length, and the bytes that reached the disk. */
   public record Torn(Path file, long position, int length, int written) {}
 
   /**

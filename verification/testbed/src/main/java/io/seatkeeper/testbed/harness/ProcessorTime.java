@@ -11,18 +11,15 @@ public final class ProcessorTime {
   private final List<Long> pids;
   private final Map<ProcessHandle, Duration> before = new LinkedHashMap<>();
 
-  /** The time of these processes. */
   public ProcessorTime(List<Long> pids) {
     this.pids = List.copyOf(pids);
   }
 
-  /** Counts from now on. */
   public void begin() {
     before.clear();
     processes().forEach(process -> before.put(process, taken(process)));
   }
 
-  /** What they have taken since then. */
   public Duration sinceBegin() {
     return processes()
         .map(process -> taken(process).minus(before.getOrDefault(process, Duration.ZERO)))

@@ -19,12 +19,11 @@ public final class ThreadStatistics {
   private final Map<Path, Figures> threads = new HashMap<>();
 
   /**
-   * @param compilingNanos processor time, if the thread is one of a JVM's compilers
+   * @param compilingNanos CPU time, if the thread is one of a JVM's compilers
    * @param switches how often it gave up the processor to wait
    */
   private record Figures(long compilingNanos, long switches) {}
 
-  /** Reads them now. */
   public ThreadStatistics(List<Long> pids) {
     for (long pid : pids) {
       try (Stream<Path> all = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
@@ -51,12 +50,12 @@ public final class ThreadStatistics {
     }
   }
 
-  /** The processor time of the JIT compilers. */
+  /** The CPU time of the JIT compilers. */
   public Duration compilingSince(ThreadStatistics before) {
     return Duration.ofNanos(since(before, Figures::compilingNanos));
   }
 
-  /** Those of threads that have ended meanwhile are missing. */
+  /** Excludes threads that have exited meanwhile. */
   public long switchesSince(ThreadStatistics before) {
     return since(before, Figures::switches);
   }

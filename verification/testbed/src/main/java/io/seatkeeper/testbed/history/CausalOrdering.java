@@ -9,7 +9,7 @@ import java.util.List;
 final class CausalOrdering {
   private CausalOrdering() {}
 
-  /** The same steps; reads that are linearizable by themselves need nothing but their times. */
+  /** Adds predecessors to causal reads. Linearizable reads need only their times. */
   static List<ObjectOperation> ordered(
       List<ObjectOperation> steps, CausalDependencies causalDependencies) {
     IdentityHashMap<ObjectOperation, ObjectOperation> ordered = new IdentityHashMap<>();

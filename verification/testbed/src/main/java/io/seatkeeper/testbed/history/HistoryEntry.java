@@ -42,7 +42,6 @@ record HistoryEntry(
     seen = List.copyOf(seen);
   }
 
-  /** What was asked for. */
   enum Action {
     TOKEN,
     HOLD,
@@ -59,17 +58,17 @@ record HistoryEntry(
     }
   }
 
-  /** What the client knows of it. */
+  /** The outcome as the client knows it. */
   enum Ending {
-    /** It was carried out between its start and its end. */
+    /** It was applied between its start and its end. */
     OK,
-    /** It was refused at some moment between its start and its end, and never carried out. */
+    /** It was rejected at some moment between its start and its end, and never applied. */
     REFUSED,
-    /** It may have been carried out at any time after its start, or never. */
+    /** It may have been applied at any time after its start, or never. */
     OPEN
   }
 
-  /** How new a read must be. */
+  /** The consistency level of a read. */
   enum Reading {
     /** It shows what its causal token stands for, or something later. */
     SESSION,
@@ -79,18 +78,19 @@ record HistoryEntry(
     LINEARIZABLE
   }
 
-  /** So much of an object. */
   record Part(String label, int quantity) {}
 
   /**
-   * An object, or one owner's share of it, in the answer to a read.
+   * An object, or one owner's share of it, in the response to a read.
    *
    * @param status {@code free}, {@code held}, {@code booked}, or something else, which says nothing
-   * @param order whose it is; empty when the answer does not say
-   * @param token the short name of the token that holds it; empty when the answer does not say
+   * @param order the owning order; empty when the response does not report it
+   * @param token the short name of the token that holds it; empty when the response does not report
+   *     it
    * @param quantity the share's; 1 for what is no area
-   * @param held an area's count of all that is held; below 0 when the answer does not say
-   * @param booked an area's count of all that is booked; below 0 when the answer does not say
+   * @param held an area's count of all that is held; below 0 when the response does not report it
+   * @param booked an area's count of all that is booked; below 0 when the response does not report
+   *     it
    */
   record Seen(
       String label, String status, String order, String token, int quantity, int held, int booked) {
@@ -107,7 +107,7 @@ record HistoryEntry(
     return ending == Ending.REFUSED && code.equals(as);
   }
 
-  /** What it did, or would have done, to each object; not for reads. */
+  /** Returns the quantities that the request changed or would have changed. Not for reads. */
   List<Part> parts() {
     return saw.isEmpty() ? asked : saw;
   }

@@ -20,7 +20,7 @@ final class HistoryEntryParser {
   private HistoryEntryParser() {}
 
   /**
-   * One line.
+   * Parses one line.
    *
    * @param tokenNames takes the short names that lines give to hold tokens
    * @throws ClassCastException when a field has the wrong type

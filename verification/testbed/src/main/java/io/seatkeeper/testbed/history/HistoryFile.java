@@ -58,7 +58,6 @@ record HistoryFile(
     }
   }
 
-  /** The lines of one file, one after the other. */
   private static final class Lines {
     private final Path path;
     private final BufferedReader reader;

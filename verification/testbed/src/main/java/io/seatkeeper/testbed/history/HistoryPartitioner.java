@@ -115,7 +115,7 @@ final class HistoryPartitioner {
     }
   }
 
-  /** A refusal speaks of the object that it names; of several that were asked for, no other. */
+  /** A rejection says something only about the object that it names. */
   private void refused(HistoryEntry entry, Kind kind) {
     for (Part part : entry.asked()) {
       if (part.label().equals(entry.about())
@@ -137,7 +137,7 @@ final class HistoryPartitioner {
     byLabel.forEach((label, seen) -> place(label).see(entry, seen, false, file, orders));
   }
 
-  /** Shows every owner there is: what it does not name has none. */
+  /** The listing is complete: an object that it omits has no owner. */
   private void owners(HistoryEntry entry) {
     if (!entry.ok()) {
       return;

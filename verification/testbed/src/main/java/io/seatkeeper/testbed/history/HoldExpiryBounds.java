@@ -17,10 +17,10 @@ final class HoldExpiryBounds {
   /** Two clocks differ by at most one part in so many. */
   private static final long DRIFT = 1_000;
 
-  /** What rounding to milliseconds may cost. */
+  /** The allowance for rounding to milliseconds. */
   private static final long ROUNDING_MICROS = 5_000;
 
-  /** Leaders replaced faster than anybody could notice, and the tick that ends what has lapsed. */
+  /** The allowance for unnoticed leader changes, and for the tick that expires holds. */
   private static final long SLACK_MICROS = 3_000_000;
 
   /** A change acknowledged as fast as this shows that there was a leader meanwhile. */
@@ -37,7 +37,6 @@ final class HoldExpiryBounds {
   /** A time in which nobody knows whether there was a leader. */
   private record Gap(long fromMicros, long untilMicros) {}
 
-  /** The bounds that hold for a history. */
   HoldExpiryBounds(List<HistoryEntry> entries) {
     List<HistoryEntry> prompt =
         entries.stream()
@@ -59,13 +58,13 @@ final class HoldExpiryBounds {
         && entry.endMicros() - entry.startMicros() <= PROMPT_MICROS;
   }
 
-  /** Before this moment what an answer says remains of a hold cannot have passed. */
+  /** Returns the earliest possible expiry of an acknowledged hold. */
   static long earliestEndMicros(HistoryEntry held) {
     long remaining = held.remainingMillis() * 1_000;
     return held.startMicros() + Math.max(0, remaining - remaining / DRIFT - ROUNDING_MICROS);
   }
 
-  /** After this moment it must have passed; {@link ObjectOperation#NEVER} when nobody can tell. */
+  /** Returns the latest possible expiry; {@link ObjectOperation#NEVER} if unknown. */
   long latestEndMicros(HistoryEntry held) {
     long remaining = held.remainingMillis() * 1_000;
     long latest = held.endMicros() + remaining + remaining / DRIFT + SLACK_MICROS;

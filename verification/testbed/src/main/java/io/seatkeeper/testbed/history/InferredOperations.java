@@ -62,9 +62,7 @@ final class InferredOperations {
     return seen.status().equals("held") && !token.isEmpty() ? "token " + token : "";
   }
 
-  /**
-   * Before this moment a request was carried out; {@link ObjectOperation#NEVER} when nobody knows.
-   */
+  /** Returns the time by which a request was applied; {@link ObjectOperation#NEVER} if unknown. */
   long doneMicros(HistoryEntry entry) {
     return entry.ok()
         ? entry.endMicros()

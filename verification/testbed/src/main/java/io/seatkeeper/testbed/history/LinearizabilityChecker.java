@@ -30,7 +30,7 @@ public final class LinearizabilityChecker {
   /**
    * Checks histories, each by itself.
    *
-   * @throws HistoryException when one cannot be read, or is not whole
+   * @throws HistoryException when one cannot be read, or is incomplete
    */
   public static LinearizabilityResult check(List<Path> files) throws HistoryException {
     return check(files, LinearizationSearch.Bounds.USUAL);

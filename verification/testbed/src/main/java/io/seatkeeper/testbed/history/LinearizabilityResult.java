@@ -26,7 +26,6 @@ public record LinearizabilityResult(
     clashes = List.copyOf(clashes);
   }
 
-  /** Whether everything was decided, and is well. */
   public boolean ok() {
     return linearizable && sessionsHold;
   }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Everything else is tried in turn, starting with whatever enables the operation that ends first.
  */
 final class LinearizationSearch {
-  /** What is remembered besides a bit for each step, about. */
+  /** The approximate overhead per visited state, besides one bit per operation. */
   private static final long WORDS_EACH = 12;
 
   private final Bounds bounds;
@@ -40,39 +40,35 @@ final class LinearizationSearch {
   private @Nullable Stuck deepest;
 
   /**
-   * When a search is given up.
+   * The limits of one object's search.
    *
-   * @param tries steps tried, for one object
-   * @param words words of memory, of eight bytes, for what was seen
+   * @param words memory for visited states, in units of eight bytes
    */
   record Bounds(long tries, long words) {
     static final Bounds USUAL = new Bounds(2_000_000, 16_000_000);
   }
 
-  /** How a search ended. */
   sealed interface Result permits Explained, Stuck, GivenUp {}
 
-  /** There is such an order. */
+  /** A linearization exists. */
   record Explained() implements Result {}
 
   /**
-   * There is none.
+   * No linearization exists.
    *
-   * @param step what could not be placed, where the search came furthest
-   * @param owner by which step somebody had the object then; null for nobody
-   * @param before the step that changed it last; null for none
+   * @param step the operation that could not be placed at the deepest point
+   * @param owner the operation that gave the object its owner then; null for none
+   * @param before the last change; null for none
    */
   record Stuck(
       ObjectOperation step, @Nullable ObjectOperation owner, @Nullable ObjectOperation before)
       implements Result {}
 
-  /** The bounds were reached: nobody knows. */
+  /** The search reached its limits. */
   record GivenUp() implements Result {}
 
-  /** A step that was carried out, and what undoing it takes. */
   private record Done(int step, long code) {}
 
-  /** What was done, and the state that it led to. */
   private record Seen(long hash, BitSet steps) {}
 
   /** A place where several steps may come next. */
@@ -118,7 +114,6 @@ final class LinearizationSearch {
         List.of());
   }
 
-  /** Searches to the end, or to the bounds. */
   Result run() {
     settle();
     while (pendingOperations.isLeft()) {
@@ -156,7 +151,7 @@ final class LinearizationSearch {
     }
   }
 
-  /** The next untried choice of the last fork; false when there is none. */
+  /** Applies the last fork's next untried choice; false if there is none. */
   private boolean advance() {
     Fork fork = forks.getLast();
     while (done.size() > fork.doneBefore) {
@@ -257,7 +252,7 @@ final class LinearizationSearch {
     return null;
   }
 
-  /** What a token has to do yet that cannot end for that; the goal itself when it is no end. */
+  /** For a token's end, returns the pending operation that blocks it; otherwise the goal. */
   private ObjectOperation whatIsLeftOf(ObjectOperation goal) {
     if (goal.kind() == ObjectOperation.Kind.END) {
       for (int step = pendingOperations.first();

@@ -34,7 +34,6 @@ final class ObjectHistoryBuilder {
     this.lifetimes = lifetimes;
   }
 
-  /** What the map showed when the history began. */
   void before(Seen seen) {
     if (seen.isCount()) {
       heldBefore = seen.held();
@@ -47,9 +46,10 @@ final class ObjectHistoryBuilder {
   }
 
   /**
-   * A change or a refusal.
+   * Adds a change or a rejection.
    *
-   * @param doneMicros before when it took effect; {@link ObjectOperation#NEVER} when perhaps never
+   * @param doneMicros the time by which it took effect; {@link ObjectOperation#NEVER} if it may not
+   *     have
    */
   void step(HistoryEntry entry, Kind kind, int quantity, long doneMicros) {
     boolean unexplained =
@@ -70,10 +70,9 @@ final class ObjectHistoryBuilder {
   }
 
   /**
-   * A read.
+   * Adds a read.
    *
-   * @param seen all that it shows of this object
-   * @param complete whether nobody has anything but those whom it names
+   * @param complete whether it lists all owners
    * @param known the orders of the history
    */
   void see(
@@ -155,7 +154,7 @@ final class ObjectHistoryBuilder {
         CausalOrdering.ordered(steps, causalDependencies));
   }
 
-  /** How a token may have ended, and what it may have taken without anybody knowing. */
+  /** Adds a token's possible ends, and the holds that it may have taken unobserved. */
   private void live(String token, int number, int quantity) {
     TokenLifetimes.Life life = lifetimes.of(token);
     for (HistoryEntry wildcard : life.wildcards()) {

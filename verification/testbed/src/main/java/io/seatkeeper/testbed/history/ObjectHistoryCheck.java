@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the history of one object and, if the check fails, finds the conflicting operations. */
 final class ObjectHistoryCheck {
-  /** Into so many parts a history is cut that is too long to be decided as a whole. */
+  /** The number of parts for a history that is too long to be decided as a whole. */
   private static final int PARTS = 8;
 
   private final ObjectHistory place;
@@ -27,21 +27,16 @@ final class ObjectHistoryCheck {
     this.violationFormatter = violationFormatter;
   }
 
-  /**
-   * What was found about an object.
-   *
-   * @param sentence what is wrong or was not decided; empty when all is well
-   */
+  /** The result for one object. The message is empty if it passed. */
   record Finding(Kind kind, String sentence) {
     static final Finding WELL = new Finding(Kind.WELL, "");
   }
 
-  /** How it stands with an object. */
   enum Kind {
     WELL,
     /** No order of events explains it. */
     NOT_LINEARIZABLE,
-    /** Without the reads by causal token one does; with them none. */
+    /** Linearizable only without the reads that have a causal token. */
     SESSION_BROKEN,
     UNDECIDED
   }
@@ -80,7 +75,7 @@ final class ObjectHistoryCheck {
     return new Finding(Kind.SESSION_BROKEN, explainSession(place, stuck));
   }
 
-  /** What is wrong early can be decided although the whole cannot: what comes later has no say. */
+  /** A violation in a prefix is final, even if the whole history cannot be decided. */
   private Finding findEarly(ObjectHistory whole) {
     ObjectHistory changes = without(whole, ObjectOperation::isOfSession);
     long[] ends = ends(changes);
@@ -110,7 +105,7 @@ final class ObjectHistoryCheck {
     return place.with(place.steps().stream().filter(leaving.negate()).toList());
   }
 
-  /** If the reads are well one by one, one of them goes back behind another. */
+  /** If each read is valid alone, the reads are not monotonic. */
   private String explainSession(ObjectHistory place, Stuck stuck) {
     List<ObjectOperation> unchained = new ArrayList<>();
     for (ObjectOperation operation : place.steps()) {
@@ -158,7 +153,6 @@ final class ObjectHistoryCheck {
     return violationFormatter.clash(wrong, new Stuck(last, between, stuck.owner()));
   }
 
-  /** Until this came everything could be explained. */
   private static @Nullable ObjectOperation lastOf(ObjectHistory wrong, long endMicros) {
     return wrong.steps().stream()
         .filter(operation -> operation.endMicros() == endMicros && operation.entry() != null)
@@ -170,7 +164,7 @@ final class ObjectHistoryCheck {
     return operation.entry() == null ? 0 : operation.entry().line();
   }
 
-  /** What was known at a moment: what had not ended by then may or may not have happened. */
+  /** Returns the history up to a moment. Unfinished operations become optional. */
   static ObjectHistory until(ObjectHistory place, long micros) {
     List<ObjectOperation> known = new ArrayList<>();
     for (ObjectOperation operation : place.steps()) {

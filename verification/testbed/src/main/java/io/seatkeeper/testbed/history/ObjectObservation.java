@@ -17,12 +17,12 @@ record ObjectObservation(int heldTotal, int bookedTotal, List<Share> shares) {
   /** A token's or an order's part, by its number among those of the object. */
   record Share(boolean booked, int owner, int quantity) {}
 
-  /** What it says a token holds; below 0 when it does not say. */
+  /** Returns a negative value if the read does not show it. */
   int heldBy(int token) {
     return share(false, token, heldTotal >= 0 && heldTotal == listed(false));
   }
 
-  /** What it says an order has booked; below 0 when it does not say. */
+  /** Returns a negative value if the read does not show it. */
   int bookedBy(int order) {
     return share(true, order, bookedTotal >= 0 && bookedTotal == listed(true));
   }

@@ -31,7 +31,6 @@ record ObjectOperation(
   /** Earlier than everything. */
   static final long EVER = Long.MIN_VALUE;
 
-  /** What a step is about. */
   enum Kind {
     /** A token takes free places. */
     HOLD,
@@ -43,11 +42,11 @@ record ObjectOperation(
     UNBOOK,
     /** A token ends: all that it holds is free, and it holds nothing any more. */
     END,
-    /** A refusal: there were not so many free places. */
+    /** A rejection: there were not so many free places. */
     NO_ROOM,
-    /** A refusal: the token did not hold so much. */
+    /** A rejection: the token did not hold so much. */
     NOT_HELD,
-    /** A refusal: the order had not booked so much. */
+    /** A rejection: the order had not booked so much. */
     NOT_BOOKED,
     /** A read. */
     SEE;
@@ -71,13 +70,11 @@ record ObjectOperation(
     return kind == Kind.SEE && entry != null && entry.reading() == HistoryEntry.Reading.SESSION;
   }
 
-  /** The same read, showing less. */
   ObjectOperation showing(ObjectObservation less) {
     return new ObjectOperation(
         kind, token, order, quantity, startMicros, endMicros, entry, less, behind);
   }
 
-  /** The same read, behind other steps. */
   ObjectOperation behind(List<ObjectOperation> others) {
     return new ObjectOperation(
         kind, token, order, quantity, startMicros, endMicros, entry, sight, others);

@@ -50,12 +50,11 @@ final class ObjectOwnershipState {
     return ended[token];
   }
 
-  /** Equal for equal states; differs, for all that matters, for others. */
+  /** Equal for equal states; collisions are negligible. */
   long hash() {
     return hash;
   }
 
-  /** Whether a step is possible now. */
   boolean allows(ObjectOperation operation) {
     return switch (operation.kind()) {
       case HOLD -> !ended[operation.token()] && room() >= operation.quantity();
@@ -96,7 +95,7 @@ final class ObjectOwnershipState {
   }
 
   /**
-   * Carries out a step that is allowed.
+   * Applies a step that is allowed.
    *
    * @return what {@link #undo} needs to know
    */

@@ -19,19 +19,14 @@ final class PendingOperations {
   private final int[] nextByEnd;
   private final int[] previousByEnd;
 
-  /** For each step how many it still stands behind, and which stand behind it. */
+  /** Each operation's number of pending predecessors; its successors are below. */
   private final int[] behind;
 
   private final int[][] followers;
   private final BitSet done;
   private int mustDone;
 
-  /**
-   * All of them.
-   *
-   * @param steps in the order of their starts
-   * @param numbers each step's place among them
-   */
+  /** The operations must be sorted by start time; the map has their indexes. */
   PendingOperations(
       List<ObjectOperation> steps, IdentityHashMap<ObjectOperation, Integer> numbers) {
     this.steps = steps;
@@ -78,12 +73,10 @@ final class PendingOperations {
     previouses[end] = last;
   }
 
-  /** Whether a step is left that must happen. */
   boolean isLeft() {
     return nextByEnd[end] != end;
   }
 
-  /** Of those that must happen the one that ends first. */
   int endsFirst() {
     return nextByEnd[end];
   }
@@ -92,7 +85,6 @@ final class PendingOperations {
     return isLeft() ? steps.get(endsFirst()).endMicros() : ObjectOperation.NEVER;
   }
 
-  /** The step that started first. */
   int first() {
     return next[end];
   }
@@ -102,7 +94,6 @@ final class PendingOperations {
     return next[step];
   }
 
-  /** Whether there is such a step. */
   boolean exists(int step) {
     return step != end;
   }
@@ -112,7 +103,6 @@ final class PendingOperations {
     return step != end && steps.get(step).startMicros() <= firstEndMicros();
   }
 
-  /** Whether everything that a step stands behind has been placed. */
   boolean isFree(int step) {
     return behind[step] == 0;
   }
@@ -151,7 +141,6 @@ final class PendingOperations {
     return (BitSet) done.clone();
   }
 
-  /** How many of those that must happen have been placed. */
   int mustDone() {
     return mustDone;
   }

@@ -5,7 +5,7 @@ package io.seatkeeper.testbed.history;
  * only the duration of a search, never its result.
  */
 final class SearchHeuristic {
-  /** The rank of what hardly ever helps. */
+  /** The rank of operations that rarely help. */
   static final int LAST = 9;
 
   private final ObjectOwnershipState state;
@@ -13,7 +13,6 @@ final class SearchHeuristic {
   /** For each token how many steps are left that must happen while it has not ended. */
   private final int[] needed;
 
-  /** For each order how many bookings there are. */
   private final int[] bookings;
 
   SearchHeuristic(ObjectHistory place, ObjectOwnershipState state) {

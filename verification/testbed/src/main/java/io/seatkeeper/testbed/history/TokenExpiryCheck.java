@@ -17,7 +17,7 @@ final class TokenExpiryCheck {
     this.violationFormatter = violationFormatter;
   }
 
-  /** A sentence for each token that is not well. */
+  /** Returns one message per token that violates the rules. */
   static List<String> clashes(TokenLifetimes lives, ViolationFormatter violationFormatter) {
     TokenExpiryCheck check = new TokenExpiryCheck(lives, violationFormatter);
     check.lives.all().values().forEach(check::check);
@@ -46,7 +46,6 @@ final class TokenExpiryCheck {
     }
   }
 
-  /** By which request it was first known to have ended. */
   private static @Nullable HistoryEntry firstGone(TokenLifetimes.Life life) {
     HistoryEntry first = null;
     for (HistoryEntry entry : life.entries()) {
@@ -75,7 +74,7 @@ final class TokenExpiryCheck {
     return last;
   }
 
-  /** An order that has its objects already is told so for ever, whatever became of the token. */
+  /** Repeating an order's booking succeeds even after the token has ended. */
   private static boolean isOnlyBooking(TokenLifetimes.Life life, HistoryEntry booking) {
     return life.entries().stream()
         .noneMatch(

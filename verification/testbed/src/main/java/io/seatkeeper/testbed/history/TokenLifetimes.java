@@ -12,7 +12,7 @@ final class TokenLifetimes {
   private final Map<String, Life> lives = new HashMap<>();
   private long firstWildcardMicros = ObjectOperation.NEVER;
 
-  /** One token's requests, and when by its answers its deadline passes. */
+  /** One token's requests, and the bounds of its expiry. */
   static final class Life {
     private final List<HistoryEntry> entries = new ArrayList<>();
     private long earliestEndMicros = ObjectOperation.EVER;
@@ -33,14 +33,14 @@ final class TokenLifetimes {
       return Math.max(earliestEndMicros, latestEndMicros);
     }
 
-    /** Requests to end it, carried out or perhaps. */
+    /** Returns the requests that ended it or may have. */
     List<HistoryEntry> ends() {
       return entries.stream()
           .filter(entry -> entry.action() == Action.END && entry.ending() != Ending.REFUSED)
           .toList();
     }
 
-    /** Requests for the best available of which nobody knows what they took. */
+    /** Returns the best-available requests with an unknown outcome. */
     List<HistoryEntry> wildcards() {
       return entries.stream().filter(TokenLifetimes::isWildcard).toList();
     }
@@ -77,7 +77,10 @@ final class TokenLifetimes {
     return lives;
   }
 
-  /** From when on something may have taken what nobody knows; never, mostly. */
+  /**
+   * Returns the start of the first best-available request with an unknown outcome; usually {@link
+   * ObjectOperation#NEVER}.
+   */
   long firstWildcardMicros() {
     return firstWildcardMicros;
   }

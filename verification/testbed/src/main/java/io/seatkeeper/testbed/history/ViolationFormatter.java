@@ -17,16 +17,15 @@ final class ViolationFormatter {
   private final boolean naming;
 
   /**
-   * Words for one file.
+   * Creates a formatter.
    *
-   * @param naming whether there are several files, so that each fact must name its own
+   * @param naming whether messages name the file, because there are several
    */
   ViolationFormatter(HistoryFile file, boolean naming) {
     this.file = file;
     this.naming = naming;
   }
 
-  /** What excludes each other about one object. */
   String clash(ObjectHistory place, LinearizationSearch.Stuck stuck) {
     HistoryEntry entry = stuck.step().entry();
     HistoryEntry other = other(stuck, entry);
@@ -75,7 +74,6 @@ final class ViolationFormatter {
     return null;
   }
 
-  /** A read that shows less than an earlier one of the same client. */
   String backwards(ObjectHistory place, HistoryEntry read, HistoryEntry earlier) {
     return name(place)
         + " "
@@ -85,7 +83,6 @@ final class ViolationFormatter {
         + ".";
   }
 
-  /** Two facts about a hold token. */
   String ofToken(HistoryEntry one, String between, HistoryEntry other) {
     return prefix()
         + "Token "
@@ -98,7 +95,6 @@ final class ViolationFormatter {
         + ".";
   }
 
-  /** What could not be decided about an object. */
   String undecided(ObjectHistory place) {
     return name(place)
         + " not decided: "
@@ -120,7 +116,6 @@ final class ViolationFormatter {
     return naming ? file.path().getFileName() + ", " : "";
   }
 
-  /** One line, as it concerns one object. */
   String fact(HistoryEntry entry, String label) {
     return String.format(
         Locale.ROOT,

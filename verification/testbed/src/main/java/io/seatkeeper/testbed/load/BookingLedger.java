@@ -11,7 +11,7 @@ final class BookingLedger {
   /**
    * One order.
    *
-   * @param verdict {@code UNKNOWN} until an answer comes
+   * @param verdict {@code UNKNOWN} until a response comes
    */
   record Entry(String order, List<ObjectQuantity> places, FinalReply.Verdict verdict) {
     Entry {
@@ -23,19 +23,17 @@ final class BookingLedger {
     }
   }
 
-  /** The booking is about to be sent. Orders are never asked for twice. */
+  /** Call it once per order, before the booking is sent. */
   void asked(String order, List<ObjectQuantity> places) {
     if (entries.putIfAbsent(order, new Entry(order, places, FinalReply.Verdict.UNKNOWN)) != null) {
       throw new IllegalStateException("the order " + order + " was asked for before");
     }
   }
 
-  /** The booking has ended. */
   void ended(String order, FinalReply.Verdict verdict) {
     entries.computeIfPresent(order, (_, entry) -> new Entry(order, entry.places(), verdict));
   }
 
-  /** All orders as they stand now. */
   Snapshot snapshot() {
     return new Snapshot(entries);
   }
@@ -46,7 +44,6 @@ final class BookingLedger {
       entries = Map.copyOf(entries);
     }
 
-    /** The orders that were acknowledged. */
     List<Entry> acknowledged() {
       return entries.values().stream().filter(Entry::acknowledged).toList();
     }

@@ -20,7 +20,6 @@ final class BuyerBackoff implements RetryingCaller.Pause {
     this.retries = retries;
   }
 
-  /** The fan has a hold token until then. */
   void tokenUntil(long nanos) {
     hasToken = true;
     tokenEndNanos = nanos;
@@ -53,12 +52,12 @@ final class BuyerBackoff implements RetryingCaller.Pause {
     return told ? buyerPacer.stepOut(millis) : buyerPacer.rest(millis);
   }
 
-  /** Whether there is no use in asking for anything more on this visit. */
+  /** Whether the buyer has abandoned this visit. */
   boolean away() {
     return away;
   }
 
-  /** Stays away as long as it takes, outside; the next visit begins without a token. */
+  /** Waits out an abandoned visit's backoff. The next visit begins without a token. */
   void stayAway() throws InterruptedException {
     if (away) {
       buyerPacer.rest(TimeUnit.NANOSECONDS.toMillis(Math.max(0, backNanos - System.nanoTime())));

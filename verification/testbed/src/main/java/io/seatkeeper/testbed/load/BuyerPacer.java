@@ -13,13 +13,13 @@ import java.util.concurrent.locks.LockSupport;
  * told to retry later does not occupy a slot.
  */
 final class BuyerPacer {
-  /** People a fan buys for, on average. */
+  /** The average party size. */
   static final double PARTY = 2.5;
 
-  /** Fans let in for each thing that is left, so that the last ones are fought over, as usual. */
+  /** Buyers admitted per remaining purchase, so that the last seats are contended. */
   private static final int RIVALS = 3;
 
-  /** So many parties behind its pace, a sale wants buyers. */
+  /** The lag, in parties, at which a paced sale wants buyers. */
   private static final int PARTIES_BEHIND = 10;
 
   private final Pace pace;
@@ -27,19 +27,17 @@ final class BuyerPacer {
   private final int rivals;
   private final Semaphore open = new Semaphore(0);
 
-  /** Those who shop, and places inside that nobody has taken yet. */
+  /** Active buyers plus unclaimed permits. */
   private final AtomicInteger inside = new AtomicInteger();
 
   private final Set<Thread> resting = ConcurrentHashMap.newKeySet();
   private volatile boolean over;
 
-  /** How much should be taken after a time. */
   @FunctionalInterface
   interface Pace {
-    /** Everything at once. */
     Pace AT_ONCE = (_, seats) -> seats;
 
-    /** Places that should be held or booked after so long, of so many. */
+    /** Returns the number of places that should be held or booked by that time. */
     long taken(long elapsedMillis, long seats);
 
     /** Evenly, until everything is sold. */
@@ -59,7 +57,10 @@ final class BuyerPacer {
     this.rivals = rivals;
   }
 
-  /** One that keeps nobody out as long as anything is left: the event has a door of its own. */
+  /**
+   * Returns a pacer that admits everyone while seats remain, since the waiting room limits
+   * admission.
+   */
   static BuyerPacer atWaitingRoom(int fans) {
     return new BuyerPacer(Pace.AT_ONCE, fans, fans);
   }
@@ -70,12 +71,11 @@ final class BuyerPacer {
     return !over;
   }
 
-  /** A fan has gone. */
   void leave() {
     inside.decrementAndGet();
   }
 
-  /** Waits outside and comes back in; false when the sale is over before. */
+  /** Sleeps without occupying a slot; false if the sale ends first. */
   boolean stepOut(long millis) throws InterruptedException {
     inside.decrementAndGet();
     try {
@@ -85,7 +85,7 @@ final class BuyerPacer {
     }
   }
 
-  /** Waits, wherever one is; false when the sale is over before. */
+  /** Returns false if the sale ends first. */
   boolean rest(long millis) throws InterruptedException {
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     Thread self = Thread.currentThread();
@@ -106,8 +106,7 @@ final class BuyerPacer {
   }
 
   /**
-   * Lets in whoever may come now, and takes back places that nobody has come for when fewer may.
-   * Called again and again by one thread.
+   * Issues or withdraws permits to match the pace. Called repeatedly by one thread.
    *
    * @return whether the sale wants buyers: things are free, and not only because it keeps its pace
    */
@@ -130,13 +129,13 @@ final class BuyerPacer {
     return snapshot.free() > 0 && (!unhurried || lacking >= PARTIES_BEHIND * PARTY);
   }
 
-  /** Single purchases that are left: an area's room in parties, everything else one by one. */
+  /** Counts areas in parties, and other objects singly. */
   private static long things(SeatMapSnapshot snapshot) {
     return snapshot.freeObjects()
         + Math.ceilDiv(snapshot.free() - snapshot.freeObjects(), (long) Math.ceil(PARTY));
   }
 
-  /** Sends everybody home: whoever waits, and whoever will. */
+  /** Releases all current and future waiters. */
   synchronized void close() {
     if (!over) {
       over = true;

@@ -27,7 +27,7 @@ record BuyerProfile(
   /** Slow enough to watch. */
   static final BuyerProfile LEISURELY = new BuyerProfile(8_000, 3_000, 30, 20, 10, 3, 3);
 
-  /** How many people a fan buys for: 1 to 6, most often 2. */
+  /** Returns 1 to 6, most often 2. */
   static int party(RandomGenerator random) {
     int chance = random.nextInt(100);
     if (chance < 20) {

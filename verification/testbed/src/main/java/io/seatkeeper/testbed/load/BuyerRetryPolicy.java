@@ -9,7 +9,7 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
   /** Outlasts the restart of a node. */
   static final BuyerRetryPolicy PATIENT = new BuyerRetryPolicy(20, 1_000, 60_000);
 
-  /** The event's page takes nobody for longer who names a longer time. */
+  /** The event page's cap on {@code Retry-After}. */
   private static final long MAX_TOLD_MILLIS = 30_000;
 
   /** Whether time is left for a retry. */
@@ -20,8 +20,8 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
   /**
    * The pause before the next try.
    *
-   * @param sends how often the request was sent so far, at least 1
-   * @param askedMillis what the server asked for; 0 for nothing
+   * @param sends the attempts so far, at least 1
+   * @param askedMillis the requested delay; 0 for nothing
    * @param random from 0 to below 1
    */
   long pauseMillis(int sends, long askedMillis, double random) {
@@ -31,11 +31,9 @@ record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMilli
   }
 
   /**
-   * The pause before the next try of somebody who was told when to come back, as the event's page
-   * makes it: that long at least, and up to half as long again, so that those who were turned away
-   * together do not return together.
+   * Returns the requested delay plus up to 50 % of jitter, as the event's page does.
    *
-   * @param askedMillis what the server asked for, above 0
+   * @param askedMillis the requested delay, above 0
    */
   long toldMillis(int sends, long askedMillis, double random) {
     long own = Math.min(longestMillis, firstMillis << Math.min(sends - 1, 20));

@@ -22,9 +22,7 @@ final class BuyerTimerWheel {
     slot = Math.floorDiv(nowNanos, SLOT_NANOS);
   }
 
-  /**
-   * Notes when somebody comes back: at {@link OpenLoopBuyer#backNanos}, or as late as can be noted.
-   */
+  /** Schedules a buyer for {@link OpenLoopBuyer#backNanos}, capped at the wheel's horizon. */
   void add(OpenLoopBuyer openLoopBuyer) {
     long due =
         Math.clamp(Math.ceilDiv(openLoopBuyer.backNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
@@ -34,7 +32,6 @@ final class BuyerTimerWheel {
     waiting++;
   }
 
-  /** Has all who are due join the line. */
   void moveDue(long nowNanos, ConnectionWaitQueue queue) {
     long now = Math.floorDiv(nowNanos, SLOT_NANOS);
     while (slot < now) {
@@ -53,12 +50,10 @@ final class BuyerTimerWheel {
     }
   }
 
-  /** How many are to come back. */
   int waiting() {
     return waiting;
   }
 
-  /** Sends everybody home who holds nothing. */
   void sendHome() {
     OpenLoopBuyer[] all = Arrays.copyOf(slots, SLOTS);
     Arrays.fill(slots, null);

@@ -29,7 +29,6 @@ public record CardPaymentAudit(
 
   /** Money of an order as its provider knows it, in minor units. */
   public record Money(long reserved, long taken) {
-    /** None. */
     public static final Money NONE = new Money(0, 0);
   }
 
@@ -37,12 +36,10 @@ public record CardPaymentAudit(
     faults = List.copyOf(faults);
   }
 
-  /** Whether nothing is wrong. */
   public boolean ok() {
     return faults.isEmpty();
   }
 
-  /** The fields of a report. */
   public JsonObject json() {
     return new JsonObject()
         .put("orders", orders)
@@ -53,7 +50,6 @@ public record CardPaymentAudit(
         .put("faults", new JsonArray(faults));
   }
 
-  /** The same in a line for people. */
   public String text() {
     return String.format(
         Locale.ROOT,
@@ -65,12 +61,7 @@ public record CardPaymentAudit(
         due / 100.0);
   }
 
-  /**
-   * Counts, as soon as nothing is under way any more.
-   *
-   * @param provider says how an order's money stands there
-   * @param patienceMillis how long that may take
-   */
+  /** Reconciles the orders, waiting up to the timeout for payments to settle. */
   public static CardPaymentAudit of(
       SimulatedCardBuyers buyers,
       List<String> orders,
@@ -114,7 +105,7 @@ public record CardPaymentAudit(
     return order.getString("state", "").equals("captured");
   }
 
-  /** The reason why an order and its money are not at rest and alike; empty for none. */
+  /** Describes an unsettled order or a mismatch with the provider; empty for none. */
   private static String fault(String reference, JsonObject order, Money money) {
     String state = order.getString("state", "not to be read");
     long due = order.getLong("refundDue", 0L);

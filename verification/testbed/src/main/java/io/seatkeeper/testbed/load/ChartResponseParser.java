@@ -15,9 +15,9 @@ final class ChartResponseParser {
   private ChartResponseParser() {}
 
   /**
-   * The house of a chart.
+   * Parses a chart.
    *
-   * @throws ClassCastException when the answer has another shape
+   * @throws ClassCastException when the response has another shape
    * @throws NullPointerException when something is missing in it
    * @throws io.vertx.core.json.DecodeException when it is not JSON
    */

@@ -22,13 +22,12 @@ final class ClientVenueModel {
   private final Map<String, Integer> objectByLabel = new HashMap<>();
 
   /**
-   * A thing for sale.
+   * A bookable object.
    *
    * @param area whether it is sold by quantity
-   * @param capacity an area's; 1 otherwise
-   * @param run the number of its row; objects of one row are next to each other in their order;
-   *     below 0 for objects without neighbours
-   * @param distance to what people come to see
+   * @param capacity 1 unless it is an area
+   * @param run its row, whose objects are adjacent in order; negative if it has no neighbours
+   * @param distance to the focal point
    */
   record Thing(String label, boolean area, int capacity, int run, long distance) {}
 
@@ -85,7 +84,7 @@ final class ClientVenueModel {
     return capacities[object];
   }
 
-  /** The first object next to which an object stands, itself included. */
+  /** Returns the first object of an object's row. */
   int runStart(int object) {
     return runStarts[object];
   }
@@ -100,7 +99,7 @@ final class ClientVenueModel {
     return bestFirst.clone();
   }
 
-  /** What could be sold: objects that are no areas count 1, areas their capacity. */
+  /** Returns the total capacity. */
   long seats() {
     return Arrays.stream(capacities).asLongStream().sum();
   }

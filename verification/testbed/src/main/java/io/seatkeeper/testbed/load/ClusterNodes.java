@@ -12,7 +12,7 @@ final class ClusterNodes {
   private final String key;
 
   /**
-   * Nodes that have not failed yet.
+   * Creates the endpoints, all healthy.
    *
    * @param urls {@code http://host:port} each, at least one
    * @param key the API key, sent with every request; empty for none
@@ -26,7 +26,9 @@ final class ClusterNodes {
     this.key = key;
   }
 
-  /** From home on those that are not avoided, then the others, the soonest first. */
+  /**
+   * Returns the healthy nodes starting at the preferred one, then the others by remaining backoff.
+   */
   List<NodeEndpointHealth> inOrder(int home) {
     if (nodes.size() == 1) {
       return nodes;
@@ -42,7 +44,6 @@ final class ClusterNodes {
     return ranked.stream().map(Ranked::node).toList();
   }
 
-  /** A request as it goes over the wire. */
   byte[] wire(LoadHttpRequest loadHttpRequest, String host) {
     StringBuilder text = new StringBuilder(256 + loadHttpRequest.body().length());
     text.append(loadHttpRequest.method())

@@ -6,7 +6,7 @@ import java.io.IOException;
 @FunctionalInterface
 interface ClusterTransport {
   /**
-   * Sends, and reads the answer. Where a node cannot be reached the others are tried at once.
+   * Sends, and reads the response. Where a node cannot be reached the others are tried at once.
    *
    * @throws NotSentException when no node can be reached
    * @throws IOException when the connection broke: the node may or may not have acted
@@ -14,7 +14,7 @@ interface ClusterTransport {
   Timed exchange(LoadHttpRequest request) throws IOException, InterruptedException;
 
   /**
-   * An answer and the time since its request went out, in nanoseconds.
+   * A response and the time since its request went out, in nanoseconds.
    *
    * @param wireNanos without the wait for a connection
    */

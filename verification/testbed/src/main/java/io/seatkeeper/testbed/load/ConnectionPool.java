@@ -15,10 +15,9 @@ final class ConnectionPool implements ClusterTransport, AutoCloseable {
 
   private final Semaphore permits;
 
-  /** Those that nobody uses now: at least as many as there are permits. */
+  /** Has at least as many connections as there are permits. */
   private final ConcurrentLinkedQueue<DedicatedConnection> unused = new ConcurrentLinkedQueue<>();
 
-  /** {@link #ConnectionPool(List, String, int)} for one node. */
   ConnectionPool(URI url, String key, int size) {
     this(List.of(url), key, size);
   }

@@ -2,7 +2,6 @@ package io.seatkeeper.testbed.load;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.NoSuchElementException;
 
 /**
  * The queue of buyers waiting for a connection. Those already admitted by the node go first,
@@ -24,16 +23,10 @@ final class ConnectionWaitQueue {
     return letIn.size() + others.size();
   }
 
-  /**
-   * The next one.
-   *
-   * @throws NoSuchElementException when nobody waits
-   */
   OpenLoopBuyer remove() {
     return letIn.isEmpty() ? others.remove() : letIn.remove();
   }
 
-  /** Sends everybody home who holds nothing. */
   void sendHome() {
     others.clear();
     letIn.removeIf(openLoopBuyer -> openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING);

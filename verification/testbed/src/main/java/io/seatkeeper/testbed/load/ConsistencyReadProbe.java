@@ -34,14 +34,14 @@ final class ConsistencyReadProbe {
     this.random = new SplittableRandom(seed);
   }
 
-  /** An answer about the event gave a causal token; an empty one says nothing. */
+  /** Ignores an empty token. */
   void given(String causalToken) {
     if (!causalToken.isEmpty()) {
       newest = causalToken;
     }
   }
 
-  /** Perhaps looks at one of the places that the fan just changed, or wanted to. */
+  /** Perhaps looks at one of the places that the buyer just changed, or wanted to. */
   void lookAt(List<ObjectQuantity> places, String holdToken, String order)
       throws InterruptedException {
     if (!history.isKept() || places.isEmpty()) {
@@ -78,7 +78,7 @@ final class ConsistencyReadProbe {
     }
   }
 
-  /** An object's owner; of an area its counts and what is the fan's own. */
+  /** Returns an object's owner; for an area, its counts and the buyer's share. */
   private static JsonArray saw(JsonObject object, String tokenName, String order) {
     String label = object.getString("label");
     JsonObject area = object.getJsonObject("area");

@@ -27,10 +27,9 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
   private long usedNanos;
 
   /**
-   * A connection that is not open yet.
+   * Connects on first use.
    *
-   * @param home the number of the node where it belongs, in turn
-   * @param connectMillis how long to wait for a node that neither accepts nor refuses
+   * @param home the index of the preferred node
    */
   DedicatedConnection(ClusterNodes nodes, int home, int connectMillis) {
     this.nodes = nodes;

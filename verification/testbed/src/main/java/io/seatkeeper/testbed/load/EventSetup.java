@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class EventSetup implements AutoCloseable {
   private static final int FAULTS_TOLD = 10;
 
-  /** Cents: what an adult's ticket of the first category costs, and about that of the last. */
+  /** The range of adult prices in cents, from the first category to about the last. */
   private static final int HIGHEST_PRICE = 12_000;
 
   private static final int LOWEST_PRICE = 3_500;
@@ -54,9 +54,8 @@ public final class EventSetup implements AutoCloseable {
   /**
    * Imports a drawing.
    *
-   * @param chart the chart's key
    * @throws OnSaleException when the drawing has faults, which the message names, or the server
-   *     refuses
+   *     rejects it
    */
   public void importDrawing(String chart, byte[] drawing)
       throws OnSaleException, InterruptedException {
@@ -70,7 +69,7 @@ public final class EventSetup implements AutoCloseable {
    * Creates an event on the newest version of a chart, on sale at once.
    *
    * @return false when there is one with that key already
-   * @throws OnSaleException when the server refuses for another reason
+   * @throws OnSaleException when the server rejects it for another reason
    */
   public boolean createEvent(String event, String chart, String name)
       throws OnSaleException, InterruptedException {
@@ -82,7 +81,7 @@ public final class EventSetup implements AutoCloseable {
    *
    * @param draft whether it is not on sale yet
    * @return false when there is one with that key already
-   * @throws OnSaleException when the server refuses for another reason
+   * @throws OnSaleException when the server rejects it for another reason
    */
   public boolean createEvent(String event, String chart, String name, boolean draft)
       throws OnSaleException, InterruptedException {
@@ -98,11 +97,7 @@ public final class EventSetup implements AutoCloseable {
     return reply.ok();
   }
 
-  /**
-   * Lets an event's places be held, and its orders be open, for so long at most.
-   *
-   * @throws OnSaleException when the server refuses
-   */
+  /** Limits the duration of an event's holds and open orders. */
   public void limitHolds(String event, Duration most) throws OnSaleException, InterruptedException {
     JsonObject settings = new JsonObject().put("maxHoldMillis", most.toMillis());
     String path = "/v1/events/" + event;
@@ -116,7 +111,7 @@ public final class EventSetup implements AutoCloseable {
   /**
    * Gives every category of an event its prices: the first costs most.
    *
-   * @throws OnSaleException when the server refuses
+   * @throws OnSaleException when the server rejects it
    */
   public void setPrices(String event) throws OnSaleException, InterruptedException {
     String path = "/v1/events/" + event;
@@ -158,7 +153,7 @@ public final class EventSetup implements AutoCloseable {
   /**
    * Announces when an event goes on sale.
    *
-   * @throws OnSaleException when the server refuses
+   * @throws OnSaleException when the server rejects it
    */
   public void announce(String event, Instant onSaleAt)
       throws OnSaleException, InterruptedException {
@@ -168,13 +163,11 @@ public final class EventSetup implements AutoCloseable {
   }
 
   /**
-   * Puts a waiting room in front of an event, and waits until every node shows it. Whoever joins it
-   * has no puzzle to solve.
+   * Enables a waiting room without proof of work, and waits until every node shows it.
    *
-   * @param opens so long before the sale people can join
-   * @param draw so long before the sale the draw closes
-   * @param inside for so long who is let in may hold places
-   * @throws OnSaleException when the server refuses
+   * @param opens the time before the sale at which the queue opens
+   * @param draw the time before the sale at which the draw closes
+   * @param inside the duration of an admitted visitor's session
    */
   public void openWaitingRoom(String event, Duration opens, Duration draw, Duration inside)
       throws OnSaleException, InterruptedException {
@@ -195,11 +188,7 @@ public final class EventSetup implements AutoCloseable {
     }
   }
 
-  /**
-   * Lets a waiting room's door call no more than so many people a minute.
-   *
-   * @throws OnSaleException when the server refuses
-   */
+  /** Limits a waiting room's admission rate. */
   public void paceDoor(String event, int perMinute) throws OnSaleException, InterruptedException {
     put(
         "/v1/events/" + event + "/waiting-room/door",
@@ -209,7 +198,7 @@ public final class EventSetup implements AutoCloseable {
   /**
    * Whether an event is on sale to everybody.
    *
-   * @throws OnSaleException when the server does not say
+   * @throws OnSaleException when the server does not report it
    */
   public boolean onSale(String event) throws OnSaleException, InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.get("/v1/events/" + event + "/sale"), () -> 0.5);
@@ -219,11 +208,6 @@ public final class EventSetup implements AutoCloseable {
     return "on-sale".equals(new JsonObject(reply.body()).getString("state"));
   }
 
-  /**
-   * Books free places.
-   *
-   * @throws OnSaleException when the server refuses
-   */
   public void book(String event, List<String> places, String order)
       throws OnSaleException, InterruptedException {
     JsonObject body = new JsonObject().put("objects", new JsonArray(places)).put("order", order);
@@ -234,8 +218,7 @@ public final class EventSetup implements AutoCloseable {
   }
 
   /**
-   * Waits until every node shows an event: whoever has not been told of a creation by its causal
-   * token may meet a node that has not heard of it.
+   * Waits until every node shows an event, for clients without the creation's causal token.
    *
    * @throws OnSaleException when a node does not show it in time
    */
@@ -268,11 +251,6 @@ public final class EventSetup implements AutoCloseable {
     }
   }
 
-  /**
-   * Replaces a resource.
-   *
-   * @throws OnSaleException when the server refuses
-   */
   public void replace(String path, JsonObject body) throws OnSaleException, InterruptedException {
     put(path, body);
   }
@@ -294,7 +272,7 @@ public final class EventSetup implements AutoCloseable {
     return LoadHttpRequest.randomHex(12);
   }
 
-  /** What a problem says, with the first faults of a drawing. */
+  /** Returns a problem's detail, with the first faults of a chart. */
   private static String explain(FinalReply reply) {
     JsonObject problem;
     try {

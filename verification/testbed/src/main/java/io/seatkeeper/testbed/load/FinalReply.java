@@ -25,13 +25,13 @@ record FinalReply(
     long wireNanos,
     boolean uncertain) {
 
-  /** What a fan knows after a request. */
+  /** The outcome as the buyer knows it. */
   enum Verdict {
-    /** It was carried out. */
+    /** It was applied. */
     OK("ok"),
-    /** It was not carried out, and will not be. */
+    /** It was not applied, and will not be. */
     FAILED("failed"),
-    /** Nobody said whether it was carried out. */
+    /** Nobody said whether it was applied. */
     UNKNOWN("unknown");
 
     private final String word;
@@ -50,7 +50,7 @@ record FinalReply(
     return verdict == Verdict.OK;
   }
 
-  /** From wish to knowledge, in nanoseconds. */
+  /** Returns the latency from the intended send time, including retries. */
   long nanos() {
     return endNanos - startNanos;
   }

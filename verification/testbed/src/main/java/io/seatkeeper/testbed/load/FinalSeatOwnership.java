@@ -20,7 +20,7 @@ record FinalSeatOwnership(
     ClientVenueModel house, SeatMapSnapshot map, List<Owned> owned, boolean quiet) {
   private static final int PAGE = 1_000;
 
-  /** Longer than a node hands out one map to everyone who asks. */
+  /** Longer than a node caches a map. */
   private static final long PAUSE_MILLIS = 50;
 
   /**
@@ -40,11 +40,8 @@ record FinalSeatOwnership(
   private record Owners(List<Owned> owned, Set<Long> versions) {}
 
   /**
-   * Reads map and owners, again while others still change them.
-   *
-   * @param newest what every read must show at least
-   * @param patienceMillis for how long to read again while it changes
-   * @throws IOException when the server does not give them
+   * Reads the map and the owners, at least as new as the token, until their versions agree or time
+   * runs out.
    */
   static FinalSeatOwnership read(
       RetryingCaller caller,
@@ -68,12 +65,7 @@ record FinalSeatOwnership(
     }
   }
 
-  /**
-   * Keeps in a history who owns what, by one who had been told everything when it was read.
-   *
-   * @param token what the read showed at least
-   * @param startNanos when it began
-   */
+  /** Records the owners as a read with the newest causal token. */
   void tell(HistoryRecorder history, String token, long startNanos) throws InterruptedException {
     if (!history.isKept()) {
       return;

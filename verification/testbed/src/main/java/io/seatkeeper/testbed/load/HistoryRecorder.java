@@ -48,7 +48,6 @@ final class HistoryRecorder implements AutoCloseable {
   /**
    * A request that may change something.
    *
-   * @param fan who asks
    * @param operation {@code token}, {@code hold}, {@code best}, {@code book}, {@code release} or
    *     {@code end}
    * @param key the idempotency key; empty for none
@@ -68,7 +67,6 @@ final class HistoryRecorder implements AutoCloseable {
     }
   }
 
-  /** A history that keeps nothing. */
   static HistoryRecorder none() {
     return new HistoryRecorder((Thread) null);
   }
@@ -104,20 +102,18 @@ final class HistoryRecorder implements AutoCloseable {
     return history;
   }
 
-  /** Whether anything is kept, yet. */
   boolean isKept() {
     return writer != null && !closed;
   }
 
-  /** A request that may change something goes out. */
   void begin() {
     underWay.incrementAndGet();
   }
 
   /**
-   * It has ended.
+   * Records a finished request.
    *
-   * @param saw the places named in the answer
+   * @param saw the places named in the response
    */
   void end(Asked asked, List<ObjectQuantity> saw, FinalReply reply) throws InterruptedException {
     if (isKept()) {
@@ -147,8 +143,8 @@ final class HistoryRecorder implements AutoCloseable {
    * @param operation {@code look}, {@code map} or {@code owners}
    * @param reading {@code session}, {@code newest} or {@code linearizable}
    * @param after the causal token it brought; empty for none
-   * @param causal the causal token that the answer gave; empty for none
-   * @param saw what the answer shows
+   * @param causal the causal token that the response gave; empty for none
+   * @param saw what the response shows
    */
   void read(
       int fan,
@@ -182,7 +178,6 @@ final class HistoryRecorder implements AutoCloseable {
         .put("sends", reply.sends());
   }
 
-  /** What only the answer's body says. */
   private static void answered(JsonObject line, FinalReply reply) {
     if (reply.uncertain()) {
       line.put("uncertain", true);
@@ -241,7 +236,7 @@ final class HistoryRecorder implements AutoCloseable {
   /**
    * Writes what still waits, and the last line.
    *
-   * @throws UncheckedIOException when a line could not be written: the file is not whole
+   * @throws UncheckedIOException when a line could not be written: the file is incomplete
    */
   @Override
   public void close() {

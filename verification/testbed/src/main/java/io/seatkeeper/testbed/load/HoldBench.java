@@ -31,14 +31,11 @@ public final class HoldBench {
   private long endNanos;
 
   /**
-   * What to measure.
+   * The benchmark's options.
    *
-   * @param urls the nodes, {@code http://host:port} each
-   * @param event the event's key; two free seats a connection are needed
-   * @param secretKey a test workspace's secret key
-   * @param connections how many hold and release at once
-   * @param warmSeconds what is done in these first seconds does not count
-   * @param seconds how long is measured after that
+   * @param event needs two free seats per connection
+   * @param secretKey of a test workspace
+   * @param seconds the measured time after the warm-up
    */
   public record Options(
       List<URI> urls,
@@ -49,10 +46,8 @@ public final class HoldBench {
       long seconds) {}
 
   /**
-   * What was measured: acknowledged requests, half of them holds, half releases.
-   *
-   * @param perSecond requests
-   * @param p50Millis from the request's first byte to the answer's last
+   * Acknowledged requests, half of them holds and half releases. Latency runs from the request's
+   * first byte to the response's last.
    */
   public record Figures(
       long requests, double perSecond, double p50Millis, double p99Millis, double p999Millis) {}
@@ -63,11 +58,6 @@ public final class HoldBench {
     this.run = LoadHttpRequest.randomHex(6);
   }
 
-  /**
-   * Measures.
-   *
-   * @throws OnSaleException when the node cannot be reached or refuses anything
-   */
   public static Figures measure(Options options) throws OnSaleException, InterruptedException {
     return new HoldBench(options).measure();
   }

@@ -38,12 +38,7 @@ final class HttpConnection implements AutoCloseable {
     this.output = socket.getOutputStream();
   }
 
-  /**
-   * Connects.
-   *
-   * @param answerMillis how long to wait for each piece of an answer
-   * @throws NotSentException when there is no connection to be had
-   */
+  /** Connects. The response timeout applies to each read. */
   static HttpConnection open(InetSocketAddress address, int connectMillis, int answerMillis)
       throws NotSentException {
     Socket socket = new Socket();
@@ -88,7 +83,7 @@ final class HttpConnection implements AutoCloseable {
   }
 
   /**
-   * Sends a request and reads its answer.
+   * Sends a request and reads its response.
    *
    * @param request head and body as they go over the wire
    * @throws IOException when the connection breaks: the server may or may not have acted

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread takes seats while another puts events on sale.
  */
 final class LoadEventSupply implements AutoCloseable {
-  /** Shows on sale that nobody has bought for yet, at least. */
+  /** The minimum number of untouched events on sale. */
   private static final int AHEAD = 3;
 
   private static final int LIKED_SEED = 1;
@@ -54,11 +54,9 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   /**
-   * Puts the first shows on sale.
+   * Puts the first events on sale. The chart must have two adjacent seats.
    *
-   * @param chart the key of the house's drawing
-   * @param run begins the events' keys
-   * @throws OnSaleException when the node does not, or the house has no two neighbouring seats
+   * @param run the prefix of the events' keys
    */
   static LoadEventSupply open(URI url, String secretKey, String chart, String run)
       throws OnSaleException, InterruptedException {
@@ -85,7 +83,7 @@ final class LoadEventSupply implements AutoCloseable {
     }
   }
 
-  /** Neighbours in the order in which people take them: all over the house, always the same. */
+  /** Returns adjacent pairs in a fixed, shuffled order. */
   private static List<byte[]> pairs(ClientVenueModel venue) throws OnSaleException {
     List<byte[]> pairs = new ArrayList<>();
     for (int seat = 0; seat + 1 < venue.objectCount(); seat++) {
@@ -148,7 +146,7 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   /**
-   * Two free seats next to each other; null while the next show is not on sale yet.
+   * Returns two adjacent free seats; null while the next event is not on sale yet.
    *
    * @throws IOException when there will be none
    */
@@ -175,11 +173,7 @@ final class LoadEventSupply implements AutoCloseable {
     return current.pair(taken++);
   }
 
-  /**
-   * Puts enough shows on sale beforehand for so many seats: a storm is no time for that.
-   *
-   * @throws OnSaleException when the node does not do it
-   */
+  /** Creates enough events in advance, which would be too slow under overload. */
   void prepare(long seats) throws OnSaleException, InterruptedException {
     long shows = AHEAD + Math.ceilDiv(seats, 2L * pairs.size());
     while (ahead.size() < shows) {
@@ -187,15 +181,11 @@ final class LoadEventSupply implements AutoCloseable {
     }
   }
 
-  /** Takes back what was not held. */
   void giveBack(OverloadTestEvent.Pair seats) {
     givenBack.push(seats);
   }
 
-  /**
-   * Ends every show for which people have bought, and forgets who did: the node's memory is then
-   * what the next storm finds.
-   */
+  /** Deletes and purges the used events, so that each phase starts with the same memory. */
   void endOld() throws OnSaleException, InterruptedException {
     givenBack.clear();
     loadEvent = null;

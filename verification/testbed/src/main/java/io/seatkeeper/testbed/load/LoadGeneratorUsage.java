@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record LoadGeneratorUsage(
     double cpuSeconds, double share, double lateP99Millis, double machineBusy) {
-  /** That of sales which went on at once in one process: the highest of each. */
+  /** Combines concurrent sales of one process, taking each figure's maximum. */
   static LoadGeneratorUsage highest(List<LoadGeneratorUsage> strains) {
     LoadGeneratorUsage highest = new LoadGeneratorUsage(0, 0, 0, 0);
     for (LoadGeneratorUsage each : strains) {

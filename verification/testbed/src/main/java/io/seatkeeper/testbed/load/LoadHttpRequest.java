@@ -44,7 +44,6 @@ record LoadHttpRequest(
     return new LoadHttpRequest("DELETE", path, "", "", "", "");
   }
 
-  /** The same, to be answered from a state that shows at least what a token stands for. */
   LoadHttpRequest notBefore(String token) {
     return new LoadHttpRequest(method, path, idempotencyKey, entityTag, token, body);
   }

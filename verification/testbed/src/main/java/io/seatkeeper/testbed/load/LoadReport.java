@@ -50,14 +50,13 @@ public record LoadReport(
     faults = List.copyOf(faults);
   }
 
-  /** The report of a sale that had to sell everything: what is left is a fault. */
+  /** Returns a copy in which unsold seats are a fault. */
   public LoadReport demandingAll() {
     return soldOut
         ? this
         : with((seats - sold) + " of " + seats + " places were not sold before the sale ended");
   }
 
-  /** The same with something wrong besides. */
   private LoadReport with(String fault) {
     List<String> more = new ArrayList<>(faults);
     more.add(fault);
@@ -93,7 +92,6 @@ public record LoadReport(
     return fields().encode();
   }
 
-  /** The same with one more figure at its end. */
   public String jsonWith(String name, long figure) {
     return fields().put(name, figure).encode();
   }

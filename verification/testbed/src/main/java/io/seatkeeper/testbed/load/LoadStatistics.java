@@ -25,7 +25,6 @@ final class LoadStatistics {
   private final Histogram holdWireMicros = new ConcurrentHistogram(LONGEST_MICROS, 3);
   private final AtomicLong lastSaleNanos = new AtomicLong(Long.MIN_VALUE);
 
-  /** Adds what others have counted until now. */
   void add(LoadStatistics other) {
     attempts.add(other.attempts.sum());
     holds.add(other.holds.sum());
@@ -80,7 +79,6 @@ final class LoadStatistics {
     lostConnections.increment();
   }
 
-  /** A request was answered that it should be sent again later, and when. */
   void askedToWait() {
     askedToWait.increment();
   }
@@ -103,7 +101,7 @@ final class LoadStatistics {
     return bookings.sum();
   }
 
-  /** Requests whose end nobody knows. */
+  /** Requests with an unknown outcome. */
   long unknown() {
     return unknown.sum();
   }
@@ -116,12 +114,11 @@ final class LoadStatistics {
     return lostConnections.sum();
   }
 
-  /** Answers that said when to come back. */
   long askedToWaitCount() {
     return askedToWait.sum();
   }
 
-  /** Refused requests by code, in the order of the codes. */
+  /** Rejected requests by code, in the order of the codes. */
   Map<String, Long> refusals() {
     Map<String, Long> counted = new TreeMap<>();
     refusals.forEach((code, count) -> counted.put(code, count.sum()));
@@ -132,13 +129,13 @@ final class LoadStatistics {
     return refusals.values().stream().mapToLong(LongAdder::sum).sum();
   }
 
-  /** When the last booking was acknowledged, or {@code otherwise} when there was none. */
+  /** Returns the time of the last acknowledged booking, or the default if there was none. */
   long lastSaleNanos(long otherwise) {
     long last = lastSaleNanos.get();
     return last == Long.MIN_VALUE ? otherwise : last;
   }
 
-  /** A percentile of acknowledged holds as the fans felt them, in milliseconds; 0 without any. */
+  /** A percentile of acknowledged holds as the buyers felt them, in milliseconds; 0 without any. */
   double holdMillis(double percentile) {
     return holdMicros.getValueAtPercentile(percentile) / 1_000.0;
   }

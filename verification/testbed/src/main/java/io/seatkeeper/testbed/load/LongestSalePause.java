@@ -13,10 +13,10 @@ final class LongestSalePause {
   }
 
   /**
-   * Looks how it goes.
+   * Takes a sample.
    *
    * @param wanted whether the sale wants buyers now
-   * @param lastSaleNanos when somebody was last sold something; the start when nobody was yet
+   * @param lastSaleNanos the start time if nothing was sold yet
    */
   void look(boolean wanted, long lastSaleNanos, long nowNanos) {
     if (!wanted) {

@@ -15,12 +15,7 @@ import java.util.concurrent.ExecutionException;
 public final class MultiEventLoadRun implements AutoCloseable {
   private final Map<String, OnSaleLoadRun> sales;
 
-  /**
-   * What all runs showed.
-   *
-   * @param total all events as if they were one
-   * @param byEvent each event's own, in the order given
-   */
+  /** The combined report, and each event's in the given order. */
   public record Result(LoadReport total, Map<String, LoadReport> byEvent) {}
 
   private MultiEventLoadRun(Map<String, OnSaleLoadRun> sales) {
@@ -28,7 +23,7 @@ public final class MultiEventLoadRun implements AutoCloseable {
   }
 
   /**
-   * Reads every house and checks the key.
+   * Reads every venue and checks the key.
    *
    * @param options what all runs share out; its event is not read
    * @param events the events' keys, at least one, none twice
@@ -55,9 +50,9 @@ public final class MultiEventLoadRun implements AutoCloseable {
   }
 
   /**
-   * Sells until all events are sold, the time is up or somebody stops it; then counts.
+   * Sells until all events are sold, the time is up or somebody stops it; then verifies.
    *
-   * @throws OnSaleException when a count cannot be made, or a history is not whole
+   * @throws OnSaleException when verification is impossible, or a history is incomplete
    */
   public Result run() throws OnSaleException, InterruptedException {
     Map<String, CompletableFuture<SaleResult>> running = new LinkedHashMap<>();
@@ -95,9 +90,9 @@ public final class MultiEventLoadRun implements AutoCloseable {
   }
 
   /**
-   * Counts all events from the outside; see {@link OnSaleLoadRun#check}.
+   * Verifies all events; see {@link OnSaleLoadRun#check}.
    *
-   * @throws OnSaleException when the server does not say
+   * @throws OnSaleException when the server does not report it
    */
   public SaleConsistencyCount check() throws OnSaleException, InterruptedException {
     List<SaleConsistencyCount> counts = new ArrayList<>();
@@ -107,7 +102,6 @@ public final class MultiEventLoadRun implements AutoCloseable {
     return SaleConsistencyCount.sum(counts);
   }
 
-  /** How far all events are, as if they were one. */
   public SaleProgress progress() {
     LoadStatistics statistics = new LoadStatistics();
     sales.values().forEach(onSaleLoadRun -> statistics.add(onSaleLoadRun.figures()));
@@ -119,7 +113,7 @@ public final class MultiEventLoadRun implements AutoCloseable {
     return sales.values().iterator().next();
   }
 
-  /** Ends the sales early; {@link #run} then counts. */
+  /** Ends the sales early; {@link #run} then verifies. */
   public void stop() {
     sales.values().forEach(OnSaleLoadRun::stop);
   }

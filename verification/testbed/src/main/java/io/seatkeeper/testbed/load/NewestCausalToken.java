@@ -14,7 +14,7 @@ import io.seatkeeper.replication.CausalTokenException;
 final class NewestCausalToken {
   private String newest = "";
 
-  /** An answer carried a token; an empty one says nothing. */
+  /** Ignores an empty token. */
   synchronized void seen(String token) {
     if (!token.isEmpty() && !token.equals(newest)) {
       newest = newer(newest, token);
@@ -26,7 +26,7 @@ final class NewestCausalToken {
     return newest;
   }
 
-  /** Of two histories, or of what cannot be compared, the one seen later. */
+  /** Of two tokens that cannot be compared, returns the one received later. */
   private static String newer(String known, String fresh) {
     if (known.isEmpty()) {
       return fresh;

@@ -41,7 +41,6 @@ final class NodeEndpointHealth {
     this.answeredNanos = avoidedUntilNanos;
   }
 
-  /** What the {@code Host} header says. */
   String host() {
     return host;
   }
@@ -55,12 +54,11 @@ final class NodeEndpointHealth {
     return generation;
   }
 
-  /** How long it is avoided from now on, in nanoseconds; 0 or less when it is not. */
+  /** Returns the remaining backoff; 0 or less for none. */
   synchronized long avoidedNanos(long nowNanos) {
     return avoidedUntilNanos - nowNanos;
   }
 
-  /** It has answered. */
   synchronized void answered() {
     failures = 0;
     answeredNanos = System.nanoTime();
@@ -68,8 +66,8 @@ final class NodeEndpointHealth {
   }
 
   /**
-   * Somebody has waited for it in vain since then. Where it has answered others meanwhile it has
-   * only much to do, and nobody else's connection is broken.
+   * Counts as a failure only if the node has responded to nobody since then; otherwise it is just
+   * busy.
    */
   synchronized void silent(long ofGeneration, long sinceNanos) {
     if (answeredNanos - sinceNanos < 0) {
@@ -77,7 +75,7 @@ final class NodeEndpointHealth {
     }
   }
 
-  /** It could not be reached, or a connection to it of that generation broke. */
+  /** Ignores failures of an earlier generation's connections. */
   synchronized void failed(long ofGeneration) {
     if (ofGeneration != generation) {
       return;

@@ -19,17 +19,15 @@ final class NonBlockingConnection<P> implements AutoCloseable {
 
   private final SocketChannel channel;
 
-  /** What has come of an answer that is not complete. */
   private byte[] begun = NOTHING;
 
-  /** Who waits for an answer. */
   private @Nullable P person;
 
   private NonBlockingConnection(SocketChannel channel) {
     this.channel = channel;
   }
 
-  /** Connects, and has a selector tell when an answer comes: the connection is its attachment. */
+  /** Connects, and has a selector tell when a response comes: the connection is its attachment. */
   static <P> NonBlockingConnection<P> open(
       InetSocketAddress to, NonBlockingConnectionPool.Greeting greeting, Selector selector)
       throws IOException {
@@ -48,7 +46,7 @@ final class NonBlockingConnection<P> implements AutoCloseable {
   }
 
   /**
-   * Sends a request. It is smaller than the connection's buffer, which is empty: the last answer
+   * Sends a request. It is smaller than the connection's buffer, which is empty: the last response
    * was read.
    */
   void send(ByteBuffer request, P asking) throws IOException {
@@ -59,12 +57,7 @@ final class NonBlockingConnection<P> implements AutoCloseable {
     }
   }
 
-  /**
-   * Reads what has come.
-   *
-   * @param parser room for it, of one thread
-   * @return whether the answer is complete
-   */
+  /** Returns whether the response is complete. The parser belongs to one thread. */
   boolean read(ResponseParser parser) throws IOException {
     if (channel.read(parser.startWith(begun)) < 0) {
       throw new EOFException("the server has closed the connection");
@@ -77,7 +70,6 @@ final class NonBlockingConnection<P> implements AutoCloseable {
     return false;
   }
 
-  /** Who has waited for an answer; nobody does from now on. */
   @Nullable P leave() {
     P waited = person;
     person = null;

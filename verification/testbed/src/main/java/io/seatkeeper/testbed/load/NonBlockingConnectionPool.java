@@ -29,18 +29,17 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   private int opened;
   private int count;
 
-  /** What makes a new connection ready to be asked on; it may wait for answers. */
+  /** Prepares a new connection. It may block. */
   @FunctionalInterface
   public interface Greeting {
     void greet(SocketChannel channel) throws IOException;
   }
 
-  /** Who hears what came of a request. */
   public interface Listener<P> {
     /**
-     * An answer has come and is read; a request that is sent now goes over the same connection.
+     * Called when a response is complete. A request sent from here uses the same connection.
      *
-     * @throws IOException when it is not what was asked for
+     * @throws IOException if the response is unexpected
      */
     void answered(P person) throws IOException;
 
@@ -48,18 +47,12 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
     void lost(P person) throws IOException;
   }
 
-  /** Connections to one node. */
   NonBlockingConnectionPool(InetSocketAddress address, ResponseParser parser, Listener<P> listener)
       throws IOException {
     this(List.of(address), _ -> {}, parser, listener);
   }
 
-  /**
-   * Connections to the servers of one cluster in turn.
-   *
-   * @param greeting is said on each new connection
-   * @param parser reads every answer
-   */
+  /** Creates a pool whose connections go to the addresses in turn. */
   public NonBlockingConnectionPool(
       List<InetSocketAddress> addresses,
       Greeting greeting,
@@ -73,7 +66,6 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
     this.selector = Selector.open();
   }
 
-  /** Connects so often. */
   public void open(int more) throws IOException {
     for (int number = 0; number < more; number++) {
       idle.add(openOne());
@@ -86,7 +78,6 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
         addresses.get(opened++ % addresses.size()), greeting, selector);
   }
 
-  /** Whether somebody can ask now. */
   public boolean anyIdle() {
     return !idle.isEmpty();
   }
@@ -95,7 +86,6 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
     return count;
   }
 
-  /** How many wait for an answer. */
   public int busy() {
     return count - idle.size();
   }
@@ -111,9 +101,9 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   }
 
   /**
-   * Takes the answers that have come; when there are none, waits for one for a millisecond.
+   * Handles available responses, waiting up to a millisecond for one.
    *
-   * @throws IOException when there are no new connections for those that broke
+   * @throws IOException if a broken connection cannot be replaced
    */
   public void hear() throws IOException {
     selector.select(this::hear, 1);

@@ -12,7 +12,7 @@ import java.util.List;
  */
 record ObjectQuantity(String label, int quantity) {
 
-  /** The places of an answer's {@code objects}. */
+  /** The places of a response's {@code objects}. */
   static List<ObjectQuantity> parse(JsonArray objects) {
     List<ObjectQuantity> places = new ArrayList<>(objects.size());
     for (Object each : objects) {
@@ -35,7 +35,6 @@ record ObjectQuantity(String label, int quantity) {
     return objects;
   }
 
-  /** People, or places for them. */
   static int people(List<ObjectQuantity> places) {
     return places.stream().mapToInt(ObjectQuantity::quantity).sum();
   }

@@ -4,12 +4,10 @@ package io.seatkeeper.testbed.load;
 public final class OnSaleException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Says why. */
   public OnSaleException(String message) {
     super(message);
   }
 
-  /** Says why, with what led to it. */
   public OnSaleException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -25,10 +25,10 @@ public final class OnSaleLoadRun implements AutoCloseable {
 
   private static final long FIRST_READ_PAUSE_MILLIS = 100;
 
-  /** Within this the end of a hold is in the log. */
+  /** The time within which a hold's expiry reaches the log. */
   private static final long LAPSE_MILLIS = 3_000;
 
-  /** For how long a count during the sale waits for a moment in which nothing changes. */
+  /** The time for which a check during the sale waits for a stable state. */
   private static final long GLANCE_MILLIS = 500;
 
   /** Longer than a lost node takes to come back, or to be replaced, on a busy machine. */
@@ -81,7 +81,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
   }
 
   /**
-   * Reads the house and checks the key.
+   * Reads the venue and checks the key.
    *
    * @throws OnSaleException when the server, the event, the key or the history's file is not right
    */
@@ -142,15 +142,14 @@ public final class OnSaleLoadRun implements AutoCloseable {
   }
 
   /**
-   * Sells until everything is sold, the time is up or somebody stops it; then counts.
+   * Sells until everything is sold, the time is up or somebody stops it; then verifies.
    *
-   * @throws OnSaleException when the count cannot be made, or the history is not whole
+   * @throws OnSaleException when verification is impossible, or the history is incomplete
    */
   public LoadReport run() throws OnSaleException, InterruptedException {
     return end().report();
   }
 
-  /** {@link #run} before it is told in figures. */
   SaleResult end() throws OnSaleException, InterruptedException {
     simulatedBuyerPool.come(sale(), runName);
     if (line != null) {
@@ -214,7 +213,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
     return hasty() ? BuyerProfile.HASTY : BuyerProfile.LEISURELY;
   }
 
-  /** Lets the fans join the line, and waits until the first are called, if ever. */
+  /** Lets buyers join the queue until admission begins or the run ends. */
   private void awaitDoors(QueuePoller joined) throws InterruptedException {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds());
     while (!stopped
@@ -226,7 +225,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
     }
   }
 
-  /** Lets the fans in until the sale ends; whether everything was sold. */
+  /** Admits buyers until the sale ends. Returns whether it sold out. */
   private boolean supervise(LongestSalePause longestSalePause) throws InterruptedException {
     long endNanos = startNanos + TimeUnit.SECONDS.toNanos(options.seconds());
     while (!stopped && System.nanoTime() < endNanos) {
@@ -244,10 +243,9 @@ public final class OnSaleLoadRun implements AutoCloseable {
   }
 
   /**
-   * Counts from the outside what the server owes the fans now. Bookings on their way meanwhile may
-   * be there or not.
+   * Verifies the acknowledged bookings. Those in flight may or may not be present.
    *
-   * @throws OnSaleException when the server does not say
+   * @throws OnSaleException when the server does not report it
    */
   public SaleConsistencyCount check() throws OnSaleException, InterruptedException {
     return count(HistoryRecorder.none(), GLANCE_MILLIS);
@@ -258,7 +256,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
     outageExpected = expected;
   }
 
-  /** Counts, and keeps in a history what was seen. */
+  /** Verifies the sale, and records the read in the history. */
   private SaleConsistencyCount count(HistoryRecorder told, long patienceMillis)
       throws OnSaleException, InterruptedException {
     BookingLedger.Snapshot before = ledger.snapshot();
@@ -282,7 +280,6 @@ public final class OnSaleLoadRun implements AutoCloseable {
     }
   }
 
-  /** How far the sale is. */
   public SaleProgress progress() {
     SeatMapSnapshot snapshot = poller.view();
     return new SaleProgress(
@@ -300,7 +297,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
         statistics.holdMillis(99));
   }
 
-  /** How the event's line stands; empty when it has none. */
+  /** Returns an empty string if the event has no waiting room. */
   public String lineWords() {
     if (line == null) {
       return "";
@@ -314,7 +311,6 @@ public final class OnSaleLoadRun implements AutoCloseable {
         seen.called());
   }
 
-  /** What the fans have counted so far. */
   LoadStatistics figures() {
     return statistics;
   }
@@ -323,7 +319,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
-  /** Ends the sale early; {@link #run} then counts. */
+  /** Ends the sale early; {@link #run} then verifies. */
   public void stop() {
     stopped = true;
   }

@@ -33,7 +33,7 @@ public record OnSaleOptions(
     long seed,
     @Nullable Path history,
     double favour) {
-  /** Each fan has a connection, as browsers do. */
+  /** Each buyer has a connection, as browsers do. */
   public static final int ONE_EACH = 0;
 
   static final double USUAL_FAVOUR = 2;
@@ -42,7 +42,6 @@ public record OnSaleOptions(
     urls = List.copyOf(urls);
   }
 
-  /** A run with fans who favour good places as usual. */
   public OnSaleOptions(
       List<URI> urls,
       String event,
@@ -66,7 +65,6 @@ public record OnSaleOptions(
         USUAL_FAVOUR);
   }
 
-  /** A run against one node. */
   public OnSaleOptions(
       URI url,
       String event,
@@ -81,7 +79,7 @@ public record OnSaleOptions(
   }
 
   /**
-   * This run for several events: fans and connections are shared out, each event begins with
+   * This run for several events: buyers and connections are shared out, each event begins with
    * another node, has another seed and writes its history to a file of its own, whose name ends
    * with the event's key.
    */
@@ -107,7 +105,7 @@ public record OnSaleOptions(
     return runs;
   }
 
-  /** This run, with shared connections where there cannot be one for each fan. */
+  /** This run, with shared connections where there cannot be one for each buyer. */
   OnSaleOptions within(int mostConnections) {
     return connections != ONE_EACH || fans <= mostConnections
         ? this

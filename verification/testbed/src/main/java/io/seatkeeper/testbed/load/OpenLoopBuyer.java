@@ -6,34 +6,31 @@ import org.jspecify.annotations.Nullable;
 final class OpenLoopBuyer {
   private static final byte[] NONE = {};
 
-  /** Makes the idempotency keys and the order another's than anybody else's. */
+  /** Makes the idempotency keys and the order reference unique. */
   final long number;
 
   Step step = Step.TOKEN;
   byte[] holdToken = NONE;
   OverloadTestEvent.@Nullable Pair seats;
 
-  /** How often they were turned away in this step. */
+  /** Rejections in the current step. */
   int refusals;
 
-  /** How often they asked for seats: other ones each time, under another idempotency key. */
+  /** Hold attempts, each for other seats and with a new idempotency key. */
   int holds;
 
-  /** Since when they want to ask what they ask next. */
+  /** The intended send time of the next request. */
   long wantedNanos;
 
-  /** When their latest request was sent. */
   long sentNanos;
 
-  /** Since when they have a hold token. */
   long preparedNanos;
 
   long backNanos;
 
-  /** The next of those who come back at about the same time. */
+  /** The next buyer in the same slot of the timer wheel. */
   @Nullable OpenLoopBuyer next;
 
-  /** What somebody asks for next. */
   enum Step {
     TOKEN,
     HOLD,
@@ -44,7 +41,6 @@ final class OpenLoopBuyer {
     this.number = number;
   }
 
-  /** Has what was asked for, and asks for something else next. */
   void goOn(Step to) {
     step = to;
     refusals = 0;

@@ -25,13 +25,13 @@ import java.util.concurrent.TimeUnit;
 public final class OpenLoopLoadGenerator implements AutoCloseable {
   static final int MAX_REFUSALS = 8;
 
-  /** Longer than a storm; whoever waits longer than that for a hold gets another token. */
+  /** Longer than an overload phase. A buyer whose token expires gets another. */
   private static final long HOLD_MILLIS = 30_000;
 
   private static final long LEAST_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long MAX_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  /** The patience of the page (patience.js). */
+  /** The page's backoff (patience.js). */
   private static final long FIRST_WAIT_MILLIS = 500;
 
   private static final long LONGEST_WAIT_MILLIS = 30_000;
@@ -55,10 +55,10 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   private Arrivals arrivals = new Arrivals(0, 0);
   private long people;
 
-  /** Who came before that is not waited for any more, unless they hold seats. */
+  /** Buyers with a lower number are dropped unless they hold seats. */
   private long firstOfRun;
 
-  /** How people come: a number a second, or always another as soon as one of so many is served. */
+  /** Either an arrival rate or a fixed concurrency. */
   private record Arrivals(double perSecond, int atOnce) {}
 
   private OpenLoopLoadGenerator(
@@ -69,12 +69,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     this.connections = new NonBlockingConnectionPool<>(address, answer, new Steps());
   }
 
-  /**
-   * Puts shows on sale and connects.
-   *
-   * @param chart the key of a drawing that the node has; its house is filled again and again
-   * @throws OnSaleException when the node does not do it
-   */
+  /** Puts events on sale for an existing chart, and connects. */
   public static OpenLoopLoadGenerator open(URI url, String chart, String secretKey, int connections)
       throws OnSaleException, InterruptedException {
     String run = LoadHttpRequest.randomHex(6);
@@ -98,12 +93,10 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   }
 
   /**
-   * Lets people come for so many seconds. Who holds seats at the end is served in the next run, or
-   * when it is {@linkplain #settle settled}; the others go home.
+   * Sends buyers at a fixed rate. Those who hold seats at the end finish in the next run or in
+   * {@link #settle}; the others are dropped.
    *
-   * @param seats that will be sold at most, as far as is known
-   * @throws IOException when the node cannot be reached any more
-   * @throws OnSaleException when there are no seats to sell
+   * @param seats the expected maximum of seats sold
    */
   public OpenLoopStatistics come(double perSecond, int seconds, long seats)
       throws IOException, OnSaleException, InterruptedException {
@@ -111,12 +104,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     return run(new Arrivals(perSecond, 0), seconds);
   }
 
-  /**
-   * Serves so many people at once for so many seconds: who is done is followed by another, and
-   * nobody thinks.
-   *
-   * @throws IOException when the node cannot be reached any more
-   */
+  /** Keeps a fixed number of buyers active, without think time. */
   public OpenLoopStatistics serve(int atOnce, int seconds) throws IOException {
     return run(new Arrivals(0, Math.min(atOnce, connections.count())), seconds);
   }
@@ -149,11 +137,8 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   }
 
   /**
-   * Lets those join the line who are due. When this thread is late, only some of them: a crowd that
-   * it cannot send in time would be its own queue, not the node's.
-   *
-   * @param before how many were due before
-   * @return how many were due by now
+   * Queues the buyers who are due, and returns the total due so far. If this thread is late it
+   * skips some, because their wait would be its own and not the node's.
    */
   private long comeIn(long before, long sinceNanos, double perSecond) {
     long due = (long) (sinceNanos * perSecond / 1e9) + 1;
@@ -175,14 +160,12 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     return openLoopBuyer;
   }
 
-  /** Whoever holds no seats. */
   private void sendHome() {
     firstOfRun = people;
     queue.sendHome();
     buyerTimerWheel.sendHome();
   }
 
-  /** Lets those ask who have waited longest, as far as there are connections. */
   private void askInTurn() throws IOException {
     while (connections.anyIdle() && !queue.isEmpty()) {
       ask(queue.remove());
@@ -215,7 +198,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     buyerTimerWheel.add(openLoopBuyer);
   }
 
-  /** Waits as the page does: as long as it was told to or longer each time, and somewhat more. */
+  /** Backs off as the page does: exponentially or by {@code Retry-After}, with jitter. */
   private void comeBack(OpenLoopBuyer openLoopBuyer, int askedSeconds) {
     if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING && openLoopBuyer.number < firstOfRun) {
       return;
@@ -229,11 +212,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     later(openLoopBuyer, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
   }
 
-  /**
-   * Waits until everybody who holds seats has paid; the others go home.
-   *
-   * @throws IOException when the node cannot be reached any more
-   */
+  /** Waits until all buyers with holds have paid, and drops the others. */
   public void settle() throws IOException {
     long giveUpNanos = System.nanoTime() + SETTLE_NANOS;
     sendHome();
@@ -245,12 +224,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     }
   }
 
-  /**
-   * Ends all shows that seats were sold for, so that the node's memory is what it was before them.
-   * Everything has to be settled.
-   *
-   * @throws OnSaleException when the node does not do it
-   */
+  /** Restores the node's memory use. Call it after {@link #settle}. */
   public void endShows() throws OnSaleException, InterruptedException {
     loadEventSupply.endOld();
   }
@@ -261,7 +235,6 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     loadEventSupply.close();
   }
 
-  /** What people do with their answers. */
   private final class Steps implements NonBlockingConnectionPool.Listener<OpenLoopBuyer> {
     @Override
     public void answered(OpenLoopBuyer openLoopBuyer) throws IOException {
@@ -317,7 +290,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       }
     }
 
-    /** Nobody knows whether it was done: the same booking is asked for again, or other seats. */
+    /** The outcome is unknown: repeats a booking, or holds other seats. */
     @Override
     public void lost(OpenLoopBuyer openLoopBuyer) {
       recorder.otherwise();

@@ -47,20 +47,19 @@ final class OpenLoopRecorder {
     came++;
   }
 
-  /** So many people came late by at most so much, or could not come at all. */
+  /** Records buyers who were skipped, or late by at most that time. */
   void late(long nanos, long count) {
     late.recordValueWithCount(micros(nanos), count);
   }
 
-  /** How many waited for a connection at the end. */
   void stillInLine(int count) {
     stillInLine = count;
   }
 
   /**
-   * Somebody has seats.
+   * Records a hold.
    *
-   * @param preparedNanos how long it took since they had their token
+   * @param preparedNanos the time since the buyer got a token
    */
   void held(long takenNanos, long preparedNanos, long nowNanos) {
     preparedHolds.recordValue(micros(preparedNanos));
@@ -102,10 +101,9 @@ final class OpenLoopRecorder {
   }
 
   /**
-   * What was counted.
+   * Returns the statistics.
    *
-   * @param takenSeconds how long it was measured
-   * @param threadNanos of a processor that the sending thread took meanwhile
+   * @param threadNanos the sending thread's CPU time
    */
   OpenLoopStatistics figures(double takenSeconds, long threadNanos) {
     List<OpenLoopStatistics.Second> each = new ArrayList<>();

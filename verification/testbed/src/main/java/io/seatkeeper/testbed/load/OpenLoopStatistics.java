@@ -30,14 +30,13 @@ public record OpenLoopStatistics(
   }
 
   /**
-   * What became of people.
+   * The buyers' outcomes.
    *
-   * @param offeredPerSecond who were due; 0 where as many came as were served
-   * @param camePerSecond who came; fewer than were due when the sender could not keep up
-   * @param gotThrough who have their seats
-   * @param gaveUp who were turned away once too often
-   * @param holdsEnded whose hold ended before they could pay
-   * @param stillInLine who waited for a connection when the time was up
+   * @param offeredPerSecond the scheduled rate; 0 in a closed loop
+   * @param camePerSecond the actual rate, lower if the sender could not keep up
+   * @param gaveUp after too many rejections
+   * @param holdsEnded holds that expired before payment
+   * @param stillInLine buyers waiting for a connection at the end
    */
   public record People(
       double offeredPerSecond,
@@ -47,7 +46,7 @@ public record OpenLoopStatistics(
       long holdsEnded,
       long stillInLine) {}
 
-  /** Requests that were carried out, and the time from the wish to ask to the answer. */
+  /** Successful requests, with latency from the intended send time. */
   public record Answers(double perSecond, double p50Millis, double p99Millis) {}
 
   /**
@@ -68,10 +67,10 @@ public record OpenLoopStatistics(
   public record Second(long holds, long refused, double holdP99Millis) {}
 
   /**
-   * How the sending itself fared.
+   * The load generator's own state.
    *
-   * @param threadShare of a processor that its thread took: near 1 it could not send more
-   * @param lateP99Millis how late it let people come; answers are read as late
+   * @param threadShare its thread's share of a core; near 1 it is saturated
+   * @param lateP99Millis its delay in sending, and in reading responses
    */
   public record Sender(double threadShare, double lateP99Millis) {}
 

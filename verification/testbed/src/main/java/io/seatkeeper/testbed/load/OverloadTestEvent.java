@@ -10,24 +10,17 @@ final class OverloadTestEvent {
   private final byte[] path;
   private final List<byte[]> pairs;
 
-  /**
-   * An event.
-   *
-   * @param pairs what can be had, in the order in which it goes: labels as JSON strings with a
-   *     comma between them
-   */
+  /** Each pair is two labels as JSON strings with a comma between them, in order of sale. */
   OverloadTestEvent(String event, List<byte[]> pairs) {
     this.event = event;
     this.path = ("/v1/events/" + event).getBytes(UTF_8);
     this.pairs = pairs;
   }
 
-  /** The event's key. */
   String event() {
     return event;
   }
 
-  /** Two of its seats. */
   Pair pair(int number) {
     return new Pair(this, number);
   }
@@ -38,12 +31,10 @@ final class OverloadTestEvent {
    * @param number in the order in which they go
    */
   record Pair(OverloadTestEvent show, int number) {
-    /** The event's path, for a request. */
     byte[] path() {
       return show.path;
     }
 
-    /** The seats' labels, for a request. */
     byte[] labels() {
       return show.pairs.get(number);
     }

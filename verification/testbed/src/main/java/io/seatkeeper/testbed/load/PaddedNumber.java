@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 public final class PaddedNumber {
   private PaddedNumber() {}
 
-  /** Writes a number in so many digits. */
   public static void write(ByteBuffer buffer, long number, int digits) {
     int end = buffer.position() + digits;
     long left = number;

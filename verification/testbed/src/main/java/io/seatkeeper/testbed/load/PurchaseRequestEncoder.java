@@ -29,10 +29,9 @@ final class PurchaseRequestEncoder {
   private final byte[] run;
 
   /**
-   * Requests to one node.
+   * Creates an encoder for one node.
    *
-   * @param run begins each idempotency key and each order's reference
-   * @param holdMillis how long people ask to hold
+   * @param run the prefix of idempotency keys and order references
    */
   PurchaseRequestEncoder(InetSocketAddress to, String key, String run, long holdMillis) {
     this.headers =
@@ -52,14 +51,13 @@ final class PurchaseRequestEncoder {
     return text.getBytes(ISO_8859_1);
   }
 
-  /** What asks for a hold token. */
   ByteBuffer token() {
     buffer.clear().put(POST).put(TOKENS).put(headers).put(CONTENT_LENGTH);
     PaddedNumber.write(buffer, tokenBody.length, 2);
     return buffer.put(BODY).put(tokenBody).flip();
   }
 
-  /** What holds two seats, as the person's next try to do so. */
+  /** Each call is a new attempt, with its own idempotency key. */
   ByteBuffer hold(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
     openLoopBuyer.holds++;
     begin(seats, HOLDS, openLoopBuyer, (char) ('a' + openLoopBuyer.holds % 26));
@@ -68,7 +66,7 @@ final class PurchaseRequestEncoder {
     return objects(openLoopBuyer, seats).put(END).flip();
   }
 
-  /** What books the seats that a person holds; the same each time. */
+  /** Each call encodes the same request. */
   ByteBuffer booking(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
     begin(seats, BOOKINGS, openLoopBuyer, 'B');
     int length = HOLD_TOKEN.length + openLoopBuyer.holdToken.length + OBJECTS.length;

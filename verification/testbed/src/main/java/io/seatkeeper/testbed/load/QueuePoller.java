@@ -23,11 +23,10 @@ final class QueuePoller implements AutoCloseable {
   private volatile Seen seen;
 
   /**
-   * The line at one time.
+   * The queue at one moment.
    *
-   * @param called everybody in a place below it may come in
-   * @param doorsInMillis when the sale opens; 0 when it has
-   * @param drawnPeople how many are in the draw
+   * @param called positions below this may enter
+   * @param doorsInMillis the time until the sale opens; 0 once it has
    * @param seed of the draw; empty until there is one
    */
   record Seen(
@@ -43,7 +42,6 @@ final class QueuePoller implements AutoCloseable {
           Bytes.copyOf(HexFormat.of().parseHex(draw.getString("seed", ""))));
     }
 
-    /** Whether people are called. */
     boolean moves() {
       return state.equals("moving");
     }
@@ -57,7 +55,7 @@ final class QueuePoller implements AutoCloseable {
     this.looking = Thread.ofVirtual().name("line watch").start(this::look);
   }
 
-  /** Watches the line of an event; null when it has no waiting room, or that is off. */
+  /** Returns null if the event has no enabled waiting room. */
   static @Nullable QueuePoller ifOn(ConnectionPool pool, String event)
       throws IOException, InterruptedException {
     LoadHttpResponse response =
@@ -81,12 +79,10 @@ final class QueuePoller implements AutoCloseable {
         Seen.of(new JsonObject(line.status() == OK ? line.body() : "{}")));
   }
 
-  /** The line as it was seen last. */
   Seen seen() {
     return seen;
   }
 
-  /** For how long who is let in may hold places. */
   long insideMillis() {
     return insideMillis;
   }

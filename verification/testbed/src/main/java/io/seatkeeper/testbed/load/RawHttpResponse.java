@@ -105,13 +105,13 @@ public final class RawHttpResponse implements ResponseParser {
     return status;
   }
 
-  /** When to come back; below 0 where the answer does not say it. */
+  /** Returns a negative value if the header is missing. */
   int retryAfterSeconds() {
     return retryAfterSeconds;
   }
 
   /**
-   * The hold token that the answer gives.
+   * The hold token that the response gives.
    *
    * @throws IOException when there is none in it
    */
@@ -121,7 +121,7 @@ public final class RawHttpResponse implements ResponseParser {
   }
 
   /**
-   * The labels of the first places that the answer names, in their order.
+   * The labels of the first places that the response names, in their order.
    *
    * @throws IOException when there are fewer in it
    */
@@ -160,12 +160,10 @@ public final class RawHttpResponse implements ResponseParser {
     return "";
   }
 
-  /** Whether a text stands in the body. */
   public boolean says(byte[] text) {
     return find(text, bodyStart) >= 0;
   }
 
-  /** Status and body, for people. */
   @Override
   public String toString() {
     return status + " " + new String(bytes, bodyStart, buffer.position() - bodyStart, UTF_8);

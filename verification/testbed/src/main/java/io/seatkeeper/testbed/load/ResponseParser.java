@@ -8,16 +8,15 @@ import java.nio.ByteBuffer;
  * tens of thousands arrive per second.
  */
 public interface ResponseParser {
-  /** Room for the rest of an answer that begins so. */
+  /** Resets the buffer to a partial response, and returns it for reading the rest. */
   ByteBuffer startWith(byte[] begun);
 
-  /** What there is of an answer that is not complete. */
   byte[] soFar();
 
   /**
-   * Whether all of the answer is there.
+   * Whether the whole response has arrived.
    *
-   * @throws IOException when it is none, is too long, or is followed by another
+   * @throws IOException if it is malformed, too long, or followed by another
    */
   boolean complete() throws IOException;
 }

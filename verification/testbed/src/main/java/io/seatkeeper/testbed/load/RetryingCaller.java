@@ -17,15 +17,14 @@ final class RetryingCaller {
   private final LoadStatistics statistics;
   private final Pause pause;
 
-  /** What a caller does before a request is sent again. */
   @FunctionalInterface
   interface Pause {
     /**
      * Waits; false when the request is not to be sent again.
      *
-     * @param sends how often it was sent so far, at least 1
-     * @param askedMillis what the server asked for; 0 for nothing
-     * @param uncertain whether it may have been carried out
+     * @param sends the attempts so far, at least 1
+     * @param askedMillis the requested delay; 0 for nothing
+     * @param uncertain whether it may have been applied
      * @param random from 0 to below 1
      */
     boolean before(int sends, long askedMillis, boolean uncertain, double random)

@@ -19,14 +19,12 @@ public record SaleConsistencyCount(
     faults = List.copyOf(faults);
   }
 
-  /** The same with something wrong besides. */
   SaleConsistencyCount with(String fault) {
     List<String> more = new ArrayList<>(faults);
     more.add(fault);
     return new SaleConsistencyCount(acknowledged, sold, doubleSold, lostAcks, false, more);
   }
 
-  /** Several events' counts as one. */
   static SaleConsistencyCount sum(List<SaleConsistencyCount> counts) {
     return new SaleConsistencyCount(
         counts.stream().mapToLong(SaleConsistencyCount::acknowledged).sum(),

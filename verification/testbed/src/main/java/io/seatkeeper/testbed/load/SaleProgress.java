@@ -31,11 +31,6 @@ public record SaleProgress(
     long retries,
     double holdP50Millis,
     double holdP99Millis) {
-  /**
-   * Several sales that go on at once, as one.
-   *
-   * @param statistics theirs, summed
-   */
   static SaleProgress sum(List<SaleProgress> sales, LoadStatistics statistics) {
     return new SaleProgress(
         sales.stream().mapToLong(SaleProgress::elapsedMillis).max().orElse(0),

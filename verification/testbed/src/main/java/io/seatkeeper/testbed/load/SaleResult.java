@@ -24,7 +24,7 @@ record SaleResult(
     LoadGeneratorUsage strain,
     long longestPauseMillis) {
 
-  /** Several that went on at once, at least one, as if they had been one. */
+  /** Combines one or more concurrent sales. */
   static SaleResult sum(List<SaleResult> endings) {
     LoadStatistics figures = new LoadStatistics();
     long firstNanos = endings.getFirst().startNanos();

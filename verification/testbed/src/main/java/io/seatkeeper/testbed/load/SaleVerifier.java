@@ -40,14 +40,13 @@ final class SaleVerifier {
   }
 
   /**
-   * What was found.
+   * The result of the verification.
    *
    * @param sold objects and area places booked at the end, by whomever
    * @param doubleSold objects acknowledged to two orders or owned by two, and people beyond an
    *     area's capacity
    * @param lostAcks acknowledged bookings that are not, or not wholly, there at the end
    * @param faults the first sentences about what is wrong
-   * @param faultCount how many there are
    */
   record Verdict(long sold, long doubleSold, long lostAcks, List<String> faults, long faultCount) {
     Verdict {
@@ -60,11 +59,11 @@ final class SaleVerifier {
   }
 
   /**
-   * Compares.
+   * Compares the ledger with the server's state.
    *
    * @param before the orders before the state was read: the acknowledged ones must be in it
    * @param after the orders after it was read: whatever is in it must be among them
-   * @param run what the fans' orders begin with
+   * @param run the prefix of the buyers' orders
    */
   static Verdict verify(
       BookingLedger.Snapshot before,
@@ -156,7 +155,7 @@ final class SaleVerifier {
     return lost;
   }
 
-  /** Every booking under a fan's order must be one that was asked for and not refused. */
+  /** Every booking under a buyer's order must be one that was asked for and not rejected. */
   private void explainOrders() {
     bookedByOrder.forEach(
         (order, kept) -> {
@@ -204,7 +203,6 @@ final class SaleVerifier {
             });
   }
 
-  /** Owners and map tell the same story. */
   private void compareWithMap() {
     Map<String, long[]> shares = new HashMap<>();
     for (FinalSeatOwnership.Owned each : ownership.owned()) {

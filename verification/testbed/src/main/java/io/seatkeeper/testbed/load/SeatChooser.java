@@ -11,15 +11,14 @@ final class SeatChooser {
   private final ClientVenueModel venue;
   private final double favour;
 
-  /** How fans of most houses choose. */
   SeatChooser(ClientVenueModel venue) {
     this(venue, OnSaleOptions.USUAL_FAVOUR);
   }
 
   /**
-   * How fans choose.
+   * Creates a chooser.
    *
-   * @param favour how much choosy ones favour good places: 1 not at all
+   * @param favour the bias towards good places; 1 for none
    */
   SeatChooser(ClientVenueModel venue, double favour) {
     this.venue = venue;
@@ -27,9 +26,10 @@ final class SeatChooser {
   }
 
   /**
-   * Picks up to {@code party} places, fewer when the fan sees no room for all of them together.
+   * Picks up to {@code party} places, fewer when the buyer sees no room for all of them together.
    *
-   * @param choosy true: good places are liked better, and so fans collide; false: anything will do
+   * @param choosy true: good places are liked better, and so buyers collide; false: anything will
+   *     do
    * @return empty when the map shows nothing
    */
   List<ObjectQuantity> choose(

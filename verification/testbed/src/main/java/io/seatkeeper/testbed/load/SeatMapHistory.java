@@ -10,7 +10,7 @@ import java.util.Arrays;
  * its last map.
  */
 final class SeatMapHistory {
-  /** The watcher's number among the fans. */
+  /** The watcher's number among the buyers. */
   static final int WATCHER = 0;
 
   private final ClientVenueModel venue;
@@ -33,7 +33,6 @@ final class SeatMapHistory {
     return newest;
   }
 
-  /** A map was read. */
   void saw(SeatMapSnapshot snapshot, LoadHttpResponse response, long startNanos, long endNanos)
       throws InterruptedException {
     if (!history.isKept()) {

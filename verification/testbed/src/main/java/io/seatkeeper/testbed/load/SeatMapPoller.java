@@ -21,13 +21,7 @@ final class SeatMapPoller implements AutoCloseable {
   private volatile SeatMapSnapshot snapshot;
   private String entityTag = "";
 
-  /**
-   * Reads the map every {@code pollMillis} from now on.
-   *
-   * @param path where it is read
-   * @param first what was read there just now
-   * @param seen is told of each map that is read
-   */
+  /** Starts polling from a response that was just read, and records each map in the history. */
   SeatMapPoller(
       ConnectionPool pool,
       ClientVenueModel venue,
@@ -48,7 +42,6 @@ final class SeatMapPoller implements AutoCloseable {
     this.poller = Thread.ofVirtual().name("map poller").start(this::poll);
   }
 
-  /** The latest view. */
   SeatMapSnapshot view() {
     return snapshot;
   }

@@ -31,7 +31,6 @@ final class SeatMapSnapshot {
   private final long booked;
   private final long offSale;
 
-  /** An area's numbers. */
   record AreaCount(int capacity, int held, int booked, int free) {}
 
   private SeatMapSnapshot(
@@ -82,9 +81,9 @@ final class SeatMapSnapshot {
   }
 
   /**
-   * Reads the answer to {@code GET /v1/events/{event}/objects}.
+   * Reads the response to {@code GET /v1/events/{event}/objects}.
    *
-   * @throws IllegalArgumentException when it does not fit the house
+   * @throws IllegalArgumentException when it does not fit the venue
    * @throws io.vertx.core.json.DecodeException when it is not JSON
    */
   static SeatMapSnapshot parse(ClientVenueModel venue, String json) {
@@ -116,7 +115,6 @@ final class SeatMapSnapshot {
         venue, answer.getLong("version"), answer.getBoolean("fenced", false), states, areas);
   }
 
-  /** The event's version. */
   long version() {
     return version;
   }
@@ -139,7 +137,7 @@ final class SeatMapSnapshot {
     return (states[object] & STATUS_BITS) == BOOKED;
   }
 
-  /** What an object that is no area is, in a word; {@code other} for what nobody can take. */
+  /** Returns the status of an object that is not an area; {@code other} if it is unavailable. */
   String status(int object) {
     return switch (states[object] & STATUS_BITS) {
       case FREE -> "free";
@@ -154,7 +152,7 @@ final class SeatMapSnapshot {
     return areas;
   }
 
-  /** How many objects that are no areas can be had. */
+  /** Excludes areas. */
   int freeObjects() {
     return freeBestFirst.length;
   }
@@ -164,7 +162,6 @@ final class SeatMapSnapshot {
     return freeBestFirst[rank];
   }
 
-  /** How many areas have room. */
   int openAreas() {
     return openAreas.length;
   }
@@ -185,7 +182,7 @@ final class SeatMapSnapshot {
     return booked;
   }
 
-  /** What nobody can buy now: not for sale, blocked, or with a custom status. */
+  /** Returns the places that are not for sale, blocked, or have a custom status. */
   long offSale() {
     return offSale;
   }

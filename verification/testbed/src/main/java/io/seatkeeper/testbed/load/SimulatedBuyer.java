@@ -16,7 +16,7 @@ final class SimulatedBuyer implements Runnable {
   private static final int HOLD_ATTEMPTS = 4;
   private static final int GONE = 410;
 
-  /** Later than a check of the history allows an engine to be with the end of a hold. */
+  /** Longer than the history check lets an engine delay a hold's expiry. */
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   private static final long LOOK_MILLIS = 100;
@@ -35,9 +35,9 @@ final class SimulatedBuyer implements Runnable {
   private boolean tokenEnded;
 
   /**
-   * What all fans of a run share.
+   * The state shared by all buyers of a run.
    *
-   * @param line that they stand in before they choose; null for none
+   * @param line null without a waiting room
    */
   record Sale(
       SeatMapPoller map,
@@ -50,14 +50,9 @@ final class SimulatedBuyer implements Runnable {
       HistoryRecorder history,
       @Nullable QueuePoller line) {}
 
-  /** What a fan holds and until when, on this machine's clock. */
+  /** A hold, with its deadline on this machine's clock. */
   private record Held(String token, List<ObjectQuantity> places, long deadlineNanos) {}
 
-  /**
-   * A fan who has not come yet.
-   *
-   * @param line what the fan asks over
-   */
   SimulatedBuyer(
       int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
     this.number = number;
@@ -130,7 +125,7 @@ final class SimulatedBuyer implements Runnable {
     return reply;
   }
 
-  /** Tries to hold until something is held, or the fan has had enough. */
+  /** Tries to hold until something is held, or the buyer has had enough. */
   private List<ObjectQuantity> hold(String token) throws InterruptedException {
     int party = BuyerProfile.party(random);
     int taste = random.nextInt(100);
@@ -270,7 +265,6 @@ final class SimulatedBuyer implements Runnable {
     sale.history().end(asked("end", "", held.token(), "", held.places()), List.of(), reply);
   }
 
-  /** Asks the event for a change. */
   private FinalReply change(String end, String key, JsonObject body) throws InterruptedException {
     FinalReply reply = call(LoadHttpRequest.post("/v1/events/" + event + end, key, body.encode()));
     sale.newest().seen(reply.causalToken());
@@ -288,7 +282,7 @@ final class SimulatedBuyer implements Runnable {
     return caller.call(request, random::nextDouble);
   }
 
-  /** The answer's object; an empty one when it is none, which fans take for a refusal. */
+  /** Returns an empty object for a failed or malformed response, which counts as a rejection. */
   private static JsonObject json(FinalReply reply) {
     try {
       return reply.ok() ? new JsonObject(reply.body()) : new JsonObject();
@@ -297,7 +291,7 @@ final class SimulatedBuyer implements Runnable {
     }
   }
 
-  /** Whether so little is left that fans take what they get, and pay at once. */
+  /** Whether so little is left that buyers take what they get, and pay at once. */
   private static boolean ending(SeatMapSnapshot snapshot) {
     return snapshot.free() * 50 < snapshot.free() + snapshot.held() + snapshot.booked();
   }

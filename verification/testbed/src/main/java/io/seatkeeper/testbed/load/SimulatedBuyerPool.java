@@ -16,7 +16,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
   /** Longer than a new connection waits in a node's full queue, which is no sign of its loss. */
   private static final int CONNECT_MILLIS = 10_000;
 
-  /** One address has no more ports for connections to another one. */
+  /** Bounded by the ephemeral ports of one address. */
   private static final int MAX_TO_ONE_NODE = 20_000;
 
   private static final long GOING_HOME_MILLIS = BuyerRetryPolicy.PATIENT.patienceMillis() + 30_000;
@@ -37,8 +37,8 @@ final class SimulatedBuyerPool implements AutoCloseable {
   }
 
   /**
-   * How many connections of their own fans may have: a process may open only so many, and nodes on
-   * the same machine most likely no more.
+   * Returns the limit on dedicated connections. Nodes on this machine probably have the same file
+   * descriptor limit.
    */
   static int mostConnections(int nodes) {
     long most = (long) MAX_TO_ONE_NODE * nodes;
@@ -48,7 +48,6 @@ final class SimulatedBuyerPool implements AutoCloseable {
     return Math.clamp(most, 1, Integer.MAX_VALUE);
   }
 
-  /** Sends the fans to the turnstile. */
   void come(SimulatedBuyer.Sale sale, String run) {
     for (int number = 1; number <= options.fans(); number++) {
       int fan = number;
@@ -68,7 +67,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
     }
   }
 
-  /** Waits until everybody has left a closed turnstile; not for ever. */
+  /** Waits, with a timeout, for all buyers to finish after the pacer has closed. */
   void awaitHome() throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GOING_HOME_MILLIS);
     for (Thread fan : fans) {

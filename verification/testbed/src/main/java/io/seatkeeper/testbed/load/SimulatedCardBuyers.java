@@ -35,7 +35,7 @@ public final class SimulatedCardBuyers {
   private final List<Thread> people = new ArrayList<>();
   private volatile boolean ending;
 
-  /** Where buyers' pages would get what stands for a card. */
+  /** The payment provider's browser API. */
   public interface Cards {
     /** A card, drawn with a number. */
     String token(long drawn);
@@ -44,11 +44,7 @@ public final class SimulatedCardBuyers {
     void answer(String approval);
   }
 
-  /**
-   * Buyers who have not come yet.
-   *
-   * @param key the secret key of the event's workspace
-   */
+  /** The key must be the secret key of the event's workspace. */
   public SimulatedCardBuyers(List<URI> nodes, String key, String event, Cards cards, long seed) {
     this.pool = new ConnectionPool(nodes, key, 64);
     this.caller = new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
@@ -57,7 +53,6 @@ public final class SimulatedCardBuyers {
     this.seed = seed;
   }
 
-  /** Lets so many people buy. */
   public void begin(int count) {
     for (int number = 0; number < count; number++) {
       SplittableRandom random = new SplittableRandom(seed * 1_000_003 + number);
@@ -113,7 +108,7 @@ public final class SimulatedCardBuyers {
     }
   }
 
-  /** Asks until it is known what became of the order. */
+  /** Repeats the payment request until the order's outcome is known. */
   private String pay(String order, SplittableRandom random) throws InterruptedException {
     JsonObject card = new JsonObject().put("number", cards.token(random.nextLong()));
     JsonObject body = new JsonObject().put("card", card);
@@ -141,13 +136,12 @@ public final class SimulatedCardBuyers {
     return caller.call(LoadHttpRequest.post(path, key, body.encode()), random::nextDouble);
   }
 
-  /** Reads something of the event, as whoever knows everything that was done before. */
+  /** Reads a resource of the event; an empty object on failure. */
   JsonObject read(String path) throws InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.get(event + path), () -> 0.5);
     return reply.ok() ? new JsonObject(reply.body()) : new JsonObject();
   }
 
-  /** Leaves; nobody may buy any more. */
   public void close() {
     pool.close();
   }

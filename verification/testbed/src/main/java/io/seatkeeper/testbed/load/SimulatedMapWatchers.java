@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 public final class SimulatedMapWatchers implements AutoCloseable {
   private static final String CHANGED = "event: changes\ndata: {\"version\":";
 
-  /** How many come before the thread listens to those who are there. */
+  /** Connections opened between two polls. */
   private static final int AT_ONCE = 20;
 
   private final Selector selector;
@@ -29,12 +29,7 @@ public final class SimulatedMapWatchers implements AutoCloseable {
   private volatile Count count = new Count(0, 0);
   private volatile long version;
 
-  /**
-   * How the crowd fares.
-   *
-   * @param shown who was shown anything
-   * @param upToDate who was told of changes up to the version that was asked for
-   */
+  /** The watchers that have received a snapshot, and those that have reached the target version. */
   public record Count(int shown, int upToDate) {}
 
   private SimulatedMapWatchers(InetSocketAddress address, byte[] request, int people)
@@ -43,12 +38,7 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("crowd").unstarted(() -> run(address, request, people));
   }
 
-  /**
-   * Has people come and watch; they come as fast as they are served.
-   *
-   * @param url {@code http://host:port}
-   * @throws IOException when nobody can watch
-   */
+  /** Connects watchers to {@code http://host:port} as fast as they are accepted. */
   public static SimulatedMapWatchers open(URI url, String event, int people) throws IOException {
     String request =
         String.join(
@@ -74,13 +64,12 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     return watchers;
   }
 
-  /** Has those counted as up to date who were told of changes up to a version. */
   public void upTo(long ofVersion) {
     version = ofVersion;
     count = new Count(0, 0);
   }
 
-  /** How they fared a moment ago. */
+  /** Returns the latest periodic count. */
   public Count count() {
     return count;
   }
@@ -159,7 +148,6 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     }
   }
 
-  /** All leave at once. */
   @Override
   public void close() {
     closing.countDown();
@@ -171,7 +159,6 @@ public final class SimulatedMapWatchers implements AutoCloseable {
     }
   }
 
-  /** What one of them has heard. */
   private static final class Ear {
     private String end = "";
     private boolean shown;

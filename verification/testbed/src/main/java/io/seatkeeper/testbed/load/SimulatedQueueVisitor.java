@@ -23,14 +23,8 @@ final class SimulatedQueueVisitor {
   private final SplittableRandom random;
   private final QueueDrawHasher hashes = new QueueDrawHasher();
 
-  /** A place in line, as a page keeps it. */
   private record Kept(Bytes slip, JsonObject entry, long before, boolean late) {}
 
-  /**
-   * A fan who has not joined.
-   *
-   * @param buyerBackoff that the caller has
-   */
   SimulatedQueueVisitor(
       String event,
       BuyerPacer buyerPacer,
@@ -46,7 +40,7 @@ final class SimulatedQueueVisitor {
     this.random = new SplittableRandom(seed);
   }
 
-  /** What became of the visit; null when the fan was not let in. */
+  /** Returns null if the buyer was not admitted. */
   @Nullable FinalReply comeIn() throws InterruptedException {
     // People who join before the doors come one after the other, most of them early.
     if (!buyerPacer.rest(random.nextLong(1 + line.seen().doorsInMillis() / 3))) {
@@ -85,7 +79,7 @@ final class SimulatedQueueVisitor {
     return new Kept(Bytes.copyOf(slip), entry, place.getLong("before"), place.getBoolean("late"));
   }
 
-  /** Waits for the fan's turn; false when the sale is over before. */
+  /** Waits for the buyer's turn; false when the sale is over before. */
   private boolean isCalled(Kept place) throws InterruptedException {
     while (position(place) >= line.seen().called()) {
       if (!buyerPacer.rest(random.nextLong(LOOK_MILLIS, 2 * LOOK_MILLIS))) {

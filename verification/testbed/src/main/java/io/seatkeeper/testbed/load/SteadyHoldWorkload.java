@@ -38,12 +38,10 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   private volatile boolean closing;
 
   /**
-   * What to do.
+   * The workload's options.
    *
-   * @param urls the nodes
-   * @param event the event's key; two free seats a client are needed
-   * @param clients how many
-   * @param pauseMillis how long each client rests between a release and the next hold
+   * @param event needs two free seats per client
+   * @param pauseMillis between a release and the next hold
    */
   public record Options(
       List<URI> urls, String event, String secretKey, int clients, long pauseMillis) {
@@ -125,7 +123,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   /**
    * Waits until every client has a hold acknowledged that it asked for after now.
    *
-   * @throws OnSaleException when that takes longer, or a client was refused
+   * @throws OnSaleException when that takes longer, or a client was rejected
    */
   public void awaitEveryClient(long millis) throws OnSaleException, InterruptedException {
     long nowNanos = System.nanoTime();

@@ -15,13 +15,11 @@ final class ArrivalDistribution {
   private final long people;
   private final double doorsSeconds;
 
-  /** So many people in all. */
   ArrivalDistribution(long people, long doorsMillis) {
     this.people = people;
     this.doorsSeconds = doorsMillis / 1000.0;
   }
 
-  /** How many have come until a moment. */
   long until(long millis) {
     double seconds = millis / 1000.0;
     double rushFrom = doorsSeconds - RUSH_SECONDS;

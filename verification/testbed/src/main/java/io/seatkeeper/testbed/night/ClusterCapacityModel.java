@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 record ClusterCapacityModel(int looks, int joins, int handshakes, int gigabits, int payments) {
 
-  /** Looks and joins as {@code bench line} has measured them on two cores; the rest is assumed. */
+  /** Polls and joins as {@code bench line} measured them on two cores; the rest is assumed. */
   static final ClusterCapacityModel USUAL = new ClusterCapacityModel(65_000, 29_000, 4000, 1, 25);
 
   private static final int LOOK_BYTES = 1000;
@@ -23,19 +23,18 @@ record ClusterCapacityModel(int looks, int joins, int handshakes, int gigabits, 
   private static final int PAGE_BYTES = 27_000;
   private static final int HANDSHAKE_BYTES = 4000;
 
-  /** With each of them a page costs as much as a look. */
+  /** Each file costs as much as a poll. */
   private static final int PAGE_FILES = 8;
 
   /**
-   * How much of something a night needs.
+   * The utilisation of one resource.
    *
-   * @param share of what there is, in the worst second
-   * @param overSeconds when it first needs more than there is, from the opening of the line; -1 for
-   *     never
+   * @param share in the worst second
+   * @param overSeconds the first overload, counted from the opening of the queue; -1 for never
    */
   record Load(String what, double share, int overSeconds) {}
 
-  /** What a night needs of each machine. A CDN answers all but joins, on connections that stay. */
+  /** A CDN serves everything but joins, over persistent connections. */
   List<Load> loads(List<QueueTrafficModel.Second> seconds, int nodes, boolean cdn) {
     double own = cdn ? 0 : 1;
     return List.of(
@@ -55,7 +54,7 @@ record ClusterCapacityModel(int looks, int joins, int handshakes, int gigabits, 
         load("the payment provider", seconds, each -> each.payments() / payments));
   }
 
-  /** What looks and pages send in a second. */
+  /** Returns the bytes that polls and pages send in that second. */
   static double bytes(QueueTrafficModel.Second second) {
     return second.looks() * LOOK_BYTES + second.pages() * (PAGE_BYTES + HANDSHAKE_BYTES);
   }

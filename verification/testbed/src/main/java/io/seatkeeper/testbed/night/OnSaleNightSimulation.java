@@ -50,10 +50,10 @@ final class OnSaleNightSimulation {
   private long mostJoined;
 
   /**
-   * A night to try.
+   * The simulation's options.
    *
-   * @param answersPerSecond what the cluster can serve of those inside
-   * @param nodes how many nodes take people into the line
+   * @param answersPerSecond the cluster's capacity for admitted visitors
+   * @param nodes the nodes that accept joins
    */
   record Options(
       int people,
@@ -130,7 +130,7 @@ final class OnSaleNightSimulation {
         faults);
   }
 
-  /** Nobody leads for a moment; whoever leads next knows what the log says. */
+  /** After a short outage, the next leader knows only the log. */
   private void kill(long now) {
     awayUntil = now + 1000;
     responseTimeModel.awayUntil(awayUntil);
@@ -138,7 +138,7 @@ final class OnSaleNightSimulation {
     kills++;
   }
 
-  /** By how much three voters' clocks are wrong together: one of them may be wrong by hours. */
+  /** Returns the median error of three voters' clocks, one of which may be hours off. */
   private long agreedError() {
     long[] errors = {
       random.nextLong(-100, 100),

@@ -37,7 +37,7 @@ record OnSaleSimulationReport(
     TrafficReport traffic,
     List<String> faults) {
 
-  /** Whether the house sold out, nobody overtook anybody, and holds were quick. */
+  /** Whether the venue sold out, nobody overtook anybody, and holds were quick. */
   boolean ok() {
     return unsold == 0 && faults.isEmpty() && slowMillis <= ResponseTimeModel.GOAL_MILLIS;
   }

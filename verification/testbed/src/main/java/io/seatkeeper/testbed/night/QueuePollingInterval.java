@@ -6,18 +6,18 @@ package io.seatkeeper.testbed.night;
  */
 public final class QueuePollingInterval {
 
-  /** Near the head of the line. */
+  /** The interval near the head of the queue. */
   static final int OFTEN_MILLIS = 2000;
 
-  /** So many places before the door are near. */
+  /** The number of positions that count as near the head. */
   static final int NEAR = 1000;
 
-  /** Elsewhere it waits so long, and up to {@link #SPREAD_MILLIS} more. */
+  /** The interval elsewhere, plus up to {@link #SPREAD_MILLIS}. */
   public static final int SELDOM_MILLIS = 5000;
 
   public static final int SPREAD_MILLIS = 10_000;
 
-  /** A tab that nobody sees waits so many times as long. */
+  /** The interval's factor in a hidden tab. */
   public static final int HIDDEN = 2;
 
   private QueuePollingInterval() {}

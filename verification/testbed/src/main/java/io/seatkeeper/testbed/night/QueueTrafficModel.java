@@ -31,7 +31,7 @@ final class QueueTrafficModel {
   private double gaveUp;
 
   /**
-   * What was asked in one second.
+   * The requests of one second.
    *
    * @param pages each on a new connection, with its TLS handshake
    */
@@ -68,7 +68,7 @@ final class QueueTrafficModel {
     payments = allPayments;
   }
 
-  /** Has those look whose time it is, and notes when they do so again. */
+  /** Returns the polls due in this second, and reschedules them. */
   private double look(double[] due, double fresh, int slower, double stay) {
     for (int at = 0; at < due.length; at++) {
       due[at] *= stay;

@@ -21,12 +21,11 @@ final class ResponseTimeModel {
     this.millisEach = 1000.0 / answersPerSecond;
   }
 
-  /** Nobody is answered before a moment. */
   void awayUntil(long millis) {
     freeAtMillis = Math.max(freeAtMillis, (double) millis);
   }
 
-  /** Takes one more request, and tells how long its answer takes. */
+  /** Returns the request's latency in milliseconds. */
   long answer(long nowMillis) {
     freeAtMillis = Math.max(freeAtMillis, (double) nowMillis) + millisEach;
     long wait = (long) Math.ceil(freeAtMillis - nowMillis);
@@ -48,7 +47,6 @@ final class ResponseTimeModel {
     return waits.size();
   }
 
-  /** What so many of a thousand waited for at most. */
   long quantileMillis(int permille) {
     long[] sorted = waits.toLongArray();
     Arrays.sort(sorted);

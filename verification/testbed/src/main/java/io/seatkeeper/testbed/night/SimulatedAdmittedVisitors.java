@@ -58,7 +58,7 @@ final class SimulatedAdmittedVisitors {
     DECIDE
   }
 
-  /** What somebody does at some time; of two at once who was first in the queue goes first. */
+  /** A scheduled action. Ties run in order of scheduling. */
   private record Step(long millis, long sequence, Kind kind, int person, long token, int tries)
       implements Comparable<Step> {
     @Override
@@ -68,7 +68,7 @@ final class SimulatedAdmittedVisitors {
     }
   }
 
-  /** Calls everybody whose place the door has passed; who stands next tries to come in too. */
+  /** Schedules all called visitors, and checks that the next in the queue is rejected. */
   void call(long nowMillis) {
     long called = event.room().called();
     for (int person = members.nextCalled(called);
@@ -96,7 +96,6 @@ final class SimulatedAdmittedVisitors {
     steps.add(new Step(millis, sequence++, kind, person, token, tries));
   }
 
-  /** Lets everybody do what they do until a moment. */
   void act(long untilMillis) {
     while (!steps.isEmpty() && steps.peek().millis() <= untilMillis) {
       Step step = steps.remove();
@@ -196,7 +195,6 @@ final class SimulatedAdmittedVisitors {
     return outcome instanceof Refused refused && refused.rejection() == why;
   }
 
-  /** What should not have happened. */
   List<String> faults() {
     return List.copyOf(faults);
   }
@@ -205,12 +203,11 @@ final class SimulatedAdmittedVisitors {
     return letIn;
   }
 
-  /** How often somebody who was called had to ask again, because the room was full. */
+  /** Returns the admissions that were retried because the sale was at capacity. */
   long heldBack() {
     return heldBack;
   }
 
-  /** How often somebody tried to pay. */
   long payments() {
     return payments;
   }

@@ -35,7 +35,7 @@ final class SimulatedNightEvent {
   static final long DRAW_BEFORE_MILLIS = 120_000;
   static final long INSIDE_MILLIS = 600_000;
 
-  /** What a node would need a minute for is worked out at once here. */
+  /** Much shorter than a node's chain, which takes a minute. */
   private static final long CHAIN_STEPS = 1_000_000;
 
   private static final int ROW_SEATS = 50;
@@ -47,11 +47,6 @@ final class SimulatedNightEvent {
   private long logMillis = 1;
   private long wallMillis;
 
-  /**
-   * A house whose sale opens at a time.
-   *
-   * @param doorsWallMillis when
-   */
   SimulatedNightEvent(int seats, long nowWallMillis, long doorsWallMillis) {
     wallMillis = nowWallMillis;
     apply(new Command.SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));

@@ -26,7 +26,7 @@ final class SimulatedQueueMembers {
   /** The first person of each batch. */
   private final LongArrayList firsts = new LongArrayList();
 
-  /** Those who were drawn, each with the place above the number, by place. */
+  /** The drawn members, sorted: position in the high 32 bits, number in the low. */
   private long[] drawn = {};
 
   private int people;
@@ -40,7 +40,7 @@ final class SimulatedQueueMembers {
     return people;
   }
 
-  /** So many more people ask one node within a quarter of a second. */
+  /** Returns the batch that one node collects in a quarter of a second. */
   LogSlips join(int event, int more) {
     firsts.addLong(people);
     List<byte[]> slips = slips(people, more);
@@ -66,7 +66,6 @@ final class SimulatedQueueMembers {
     return Bytes.copyOf(slip(hashes, person));
   }
 
-  /** Everybody works out where the draw has put them. */
   void drawn(QueueDraw draw) {
     byte[] chosen = DrawSeedChain.seed(draw.milestones().toArray());
     long[] places = new long[(int) draw.people()];
@@ -88,7 +87,7 @@ final class SimulatedQueueMembers {
     drawn = places;
   }
 
-  /** Who is called next by a door that has come so far; -1 when nobody is. */
+  /** Returns the next member below the called position, or -1. */
   int nextCalled(long called) {
     int person = front();
     long place = next >= drawn.length ? next : drawn[next] >>> 32;
@@ -99,12 +98,11 @@ final class SimulatedQueueMembers {
     return person;
   }
 
-  /** Who stands in front of all who are not called yet; -1 when nobody does. */
+  /** Returns the first member who is not called yet, or -1. */
   int front() {
     return next >= people ? -1 : next >= drawn.length ? next : (int) drawn[next];
   }
 
-  /** What somebody was answered who joined. */
   MerkleProof proof(int person) {
     int batch = batchOf(person);
     int first = (int) firsts.getLong(batch);

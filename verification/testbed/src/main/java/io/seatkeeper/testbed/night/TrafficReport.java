@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 record TrafficReport(
     List<QueueTrafficModel.Second> seconds, long gaveUp, ClusterCapacityModel machines, int nodes) {
 
-  /** The most in one second. */
   long most(ToDoubleFunction<QueueTrafficModel.Second> what) {
     return Math.round(seconds.stream().mapToDouble(what).max().orElse(0));
   }
@@ -25,7 +24,7 @@ record TrafficReport(
     return Math.round(seconds.stream().mapToDouble(what).sum());
   }
 
-  /** Null where all hold. */
+  /** Returns null if nothing is overloaded. */
   ClusterCapacityModel.@Nullable Load firstToBreak(boolean cdn) {
     return machines.loads(seconds, nodes, cdn).stream()
         .filter(load -> load.overSeconds() >= 0)

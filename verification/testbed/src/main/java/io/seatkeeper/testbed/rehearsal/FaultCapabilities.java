@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class FaultCapabilities implements AutoCloseable {
   private static final int DISK_MEGABYTES = 160;
 
-  /** In a file that takes only what is written to it. */
+  /** The backing file is sparse. */
   private static final int HANGING_MEGABYTES = 1024;
 
   private final boolean wanted;
@@ -43,10 +43,10 @@ public final class FaultCapabilities implements AutoCloseable {
   }
 
   /**
-   * Opens what the faults need. What this machine or this user cannot have is left out and said.
+   * Opens the injectors. Unavailable ones are skipped and reported.
    *
-   * @param nodes their names, {@code n1} and on
-   * @param data where a node will keep everything, by its name
+   * @param nodes {@code n1} and so on
+   * @param data the data directory by node name
    * @param folder for small files
    */
   public static FaultCapabilities open(
@@ -124,17 +124,15 @@ public final class FaultCapabilities implements AutoCloseable {
     leftOut.add(what + ": " + reason.getMessage());
   }
 
-  /** Whether any faults were asked for. */
   boolean wanted() {
     return wanted;
   }
 
-  /** How faults can befall nodes here. */
   Set<RehearsedFault.Way> possible() {
     return possible;
   }
 
-  /** What was asked for and cannot be had here, with the reasons. */
+  /** Returns the requested faults that are unavailable, with the reasons. */
   public List<String> leftOut() {
     return List.copyOf(leftOut);
   }
@@ -149,7 +147,7 @@ public final class FaultCapabilities implements AutoCloseable {
     return network == null ? List.of() : network.prefix(node);
   }
 
-  /** What a node's process finds in its environment besides the usual. */
+  /** Returns a node's additional environment variables. */
   public Map<String, String> environment(String node) {
     ClockSkewInjector clock = clocks.get(node);
     return clock == null ? Map.of() : new HashMap<>(clock.environment());

@@ -36,11 +36,7 @@ final class FaultInjector {
   private int number;
   private int addedShards;
 
-  /**
-   * An injector.
-   *
-   * @param clockMillis the time since the rehearsal's start
-   */
+  /** The clock counts from the rehearsal's start. */
   FaultInjector(
       RehearsalTarget rehearsalTarget,
       FaultCapabilities faultCapabilities,
@@ -51,9 +47,9 @@ final class FaultInjector {
   }
 
   /**
-   * Brings a fault over a node and waits until it is over.
+   * Injects a fault, and waits until it is over.
    *
-   * @throws IOException when that cannot be done; the cluster may not be whole
+   * @throws IOException if that fails; the cluster may be left degraded
    */
   InjectedFault inject(RehearsedFault fault) throws IOException, InterruptedException {
     if (fault.way() == RehearsedFault.Way.DISK_HUNG && fault.atLeader()) {
@@ -191,7 +187,7 @@ final class FaultInjector {
     return what + " for " + seconds(fault.lastsMillis());
   }
 
-  /** Seconds to hours, forth or back, from where it is; a later one goes on from there. */
+  /** Steps the clock by seconds to hours in either direction. Steps accumulate. */
   private String setClock(String node, RehearsedFault fault) {
     SplittableRandom random = new SplittableRandom(fault.choice());
     double span = Math.log((double) MAX_STEP_SECONDS / LEAST_STEP_SECONDS);
@@ -220,7 +216,7 @@ final class FaultInjector {
     return "had a disk that hung for " + seconds(fault.lastsMillis());
   }
 
-  /** What the node promised after the copy was made is not in its directory any more. */
+  /** The node loses everything that it acknowledged after the copy. */
   private String restoreData(String node, RehearsedFault fault)
       throws IOException, InterruptedException {
     Path data = rehearsalTarget.data(node);
@@ -253,7 +249,7 @@ final class FaultInjector {
     return "was killed, lost its data directory, and was replaced by a new node (admin join)";
   }
 
-  /** Each node before one comes again: in the end all machines are others. */
+  /** Every node is replaced once before any is replaced again. */
   private String replace(String node, RehearsedFault fault)
       throws IOException, InterruptedException {
     replaced.add(node);
@@ -268,7 +264,7 @@ final class FaultInjector {
     return "got an empty machine, and entered as a new node (admin enter)";
   }
 
-  /** Only what nobody was told of is torn: {@link TornWriteInjector} has the reason. */
+  /** Tears only an unacknowledged entry; see {@link TornWriteInjector}. */
   private String tearTail(String node, RehearsedFault fault)
       throws IOException, InterruptedException {
     rehearsalTarget.kill(node);

@@ -24,15 +24,14 @@ public enum FaultKind {
   ADD_NODE,
   /** A shard is added, and the event moves to it. */
   ADD_SHARD,
-  /** The provider who takes the buyers' money is slow, breaks off, or has too much to do. */
+  /** The payment provider is slow, drops connections or is overloaded. */
   PAYMENT;
 
-  /** Those that befall nodes. */
   static Set<FaultKind> ofNodes() {
     return EnumSet.complementOf(EnumSet.of(PAYMENT));
   }
 
-  /** How it befalls a node, as far as nodes recover from it. */
+  /** Returns the variants from which nodes can recover. */
   List<RehearsedFault.Way> ways() {
     return Arrays.stream(RehearsedFault.Way.values()).filter(way -> way.kind() == this).toList();
   }

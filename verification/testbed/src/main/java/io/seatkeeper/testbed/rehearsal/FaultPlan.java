@@ -22,11 +22,6 @@ final class FaultPlan {
   private final Map<FaultKind, Deque<RehearsedFault.Way>> left = new EnumMap<>(FaultKind.class);
   private final Deque<FaultKind> round = new ArrayDeque<>();
 
-  /**
-   * A plan.
-   *
-   * @param possible what may befall nodes here
-   */
   FaultPlan(long seed, Collection<RehearsedFault.Way> possible) {
     this.random = new SplittableRandom(seed);
     for (FaultKind kind : FaultKind.values()) {
@@ -38,7 +33,6 @@ final class FaultPlan {
     }
   }
 
-  /** Whether there are none at all. */
   boolean isEmpty() {
     return ways.isEmpty();
   }
@@ -48,7 +42,6 @@ final class FaultPlan {
     ways.remove(kind);
   }
 
-  /** The next one. */
   RehearsedFault next() {
     if (round.isEmpty()) {
       round.addAll(shuffled(List.copyOf(ways.keySet())));

@@ -27,14 +27,8 @@ public record HistoryVerdict(
     return linearizable && sessionsHold;
   }
 
-  /** Checks histories. */
   @FunctionalInterface
   public interface Check {
-    /**
-     * Checks them.
-     *
-     * @throws IOException when one cannot be read to its end
-     */
     HistoryVerdict check(List<Path> histories) throws IOException;
   }
 }

@@ -4,7 +4,6 @@ package io.seatkeeper.testbed.rehearsal;
 final class HtmlEscaper {
   private HtmlEscaper() {}
 
-  /** A text as it must stand in HTML and SVG. */
   static String escaped(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

@@ -26,7 +26,6 @@ record InjectedFault(
     long endMillis,
     long wholeMillis,
     long gapMillis) {
-  /** The same with what the sale shows of it. */
   InjectedFault seenBy(SaleTimeline timeline, long untilMillis) {
     long until = wholeMillis < 0 ? untilMillis : Math.min(wholeMillis, untilMillis);
     return new InjectedFault(

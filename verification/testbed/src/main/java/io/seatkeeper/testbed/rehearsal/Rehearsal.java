@@ -28,7 +28,7 @@ public final class Rehearsal {
   private static final int PLACES_A_SECOND = 60;
   private static final int MAX_PLACES = 12_000;
 
-  /** About as many as those places are for, each of whom buys two or three. */
+  /** Roughly matches the pace of the sale, at two or three places per buyer. */
   private static final int PEOPLE_A_MINUTE = 1_500;
 
   private static final Duration INSIDE = Duration.ofSeconds(20);
@@ -39,7 +39,7 @@ public final class Rehearsal {
   private static final long WARM_MILLIS = 3_000;
   private static final int MISFITS = 5;
 
-  /** What the sale goes on for after its time, at most, until the nodes are well. */
+  /** The maximum extension of the sale while nodes recover. */
   private static final long SLACK_SECONDS = 120;
 
   private static final long OVERTIME_MILLIS = 60_000;
@@ -50,7 +50,7 @@ public final class Rehearsal {
 
   private static final long AGREEMENT_MILLIS = 30_000;
 
-  /** Fans finish what they have begun, then everything is counted. */
+  /** The time for buyers to finish, and for the verification. */
   private static final long COUNT_SECONDS = 240;
 
   private final Options options;
@@ -68,16 +68,13 @@ public final class Rehearsal {
   private long sellsUntilMillis;
 
   /**
-   * What to rehearse.
+   * The rehearsal's options.
    *
-   * @param seconds how long to sell
-   * @param leastFaults it goes on for up to a minute longer until so many faults have come
-   * @param fans how many people buy at a time
-   * @param setting what the report says it was rehearsed on; its seed draws the faults
-   * @param history the file for what the buyers asked and saw
-   * @param undertaking what the operator does meanwhile, before any fault comes
-   * @param waitingRoom whether everybody comes through one
-   * @param payments people who pay by card meanwhile; null for none
+   * @param leastFaults the sale is extended by up to a minute to reach this number
+   * @param setting its seed chooses the faults
+   * @param history the file for the buyers' requests and responses
+   * @param undertaking runs before the first fault
+   * @param payments null for no card payments
    */
   public record Options(
       long seconds,
@@ -89,17 +86,12 @@ public final class Rehearsal {
       boolean waitingRoom,
       @Nullable RehearsedPayments payments) {}
 
-  /** What an operator does to a cluster while it sells. */
+  /** An operator's action during the sale. */
   @FunctionalInterface
   public interface Undertaking {
-    /** Nothing. */
     Undertaking NONE = () -> "";
 
-    /**
-     * Does it.
-     *
-     * @return why it did not go as it should; empty when it did
-     */
+    /** Returns the reason for a failure; empty on success. */
     String carryOut() throws InterruptedException;
   }
 
@@ -117,11 +109,9 @@ public final class Rehearsal {
   }
 
   /**
-   * Rehearses on a cluster that is whole.
+   * Runs a rehearsal on a healthy cluster.
    *
-   * @param progress is told what happens, a line each
-   * @throws OnSaleException when the sale cannot even begin
-   * @throws IOException when the cluster does not do what it is told
+   * @throws OnSaleException if the sale cannot begin
    */
   public static RehearsalReport run(
       Options options,
@@ -189,7 +179,7 @@ public final class Rehearsal {
     return cause instanceof OnSaleException ? String.valueOf(cause.getMessage()) : cause.toString();
   }
 
-  /** Brings faults over the nodes for as long as is sold; in the end all are well. */
+  /** Injects faults until the sale ends, then waits for recovery. */
   private void befall(MultiEventLoadRun multiEventLoadRun) throws InterruptedException {
     FaultPlan plan = new FaultPlan(options.setting().seed(), faultCapabilities.possible());
     FaultInjector injector =

@@ -54,7 +54,6 @@ public final class RehearsalHtmlReport {
     this.report = report;
   }
 
-  /** The page. */
   public static String html(RehearsalReport report) {
     return new RehearsalHtmlReport(report).html();
   }

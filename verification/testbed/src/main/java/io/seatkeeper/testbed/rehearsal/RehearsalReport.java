@@ -35,16 +35,10 @@ public record RehearsalReport(
     SaleTimeline.Gap gap,
     List<String> reasons,
     @Nullable CardPaymentAudit money) {
-  /**
-   * What was rehearsed on.
-   *
-   * @param diskWritesPerSecond small writes that the nodes' disk makes durable in a second
-   */
   public record Setting(int nodes, long seed, int cores, long diskWritesPerSecond) {}
 
   private static final long NOT_COUNTED = -1;
 
-  /** A report of a rehearsal without money. */
   RehearsalReport(
       Setting setting,
       List<InjectedFault> faults,
@@ -65,7 +59,6 @@ public record RehearsalReport(
     reasons = List.copyOf(reasons);
   }
 
-  /** The same with what became of money. */
   RehearsalReport with(CardPaymentAudit counted) {
     List<String> all = new ArrayList<>(reasons);
     all.addAll(counted.faults());
@@ -73,7 +66,6 @@ public record RehearsalReport(
         setting, faults, leftOut, sale, history, seconds, line, gap, all, counted);
   }
 
-  /** Whether all promises were kept. */
   public boolean ok() {
     return reasons.isEmpty();
   }
@@ -130,7 +122,6 @@ public record RehearsalReport(
     return json.put("faultList", list).encode();
   }
 
-  /** The same for people, some lines. */
   public String text() {
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -14,7 +14,6 @@ public interface RehearsalTarget {
   /** The nodes' names, in order. */
   List<String> nodes();
 
-  /** Where the nodes answer. */
   List<URI> urls();
 
   /** The secret key of the cluster's test workspace. */
@@ -39,13 +38,12 @@ public interface RehearsalTarget {
   /** Lets a node that was killed start again; does not wait for it. */
   void start(String node);
 
-  /** How often a node's process ended, or did not start, though nobody had ended it. */
+  /** Returns the number of exits and failed starts that were not injected. */
   int ends(String node);
 
-  /** What a node's process said when it ended last. */
+  /** Returns the output of the node's last exit. */
   String lastWords(String node);
 
-  /** Where a node keeps everything. */
   Path data(String node);
 
   /**
@@ -82,6 +80,5 @@ public interface RehearsalTarget {
    */
   String awaitAgreement(long millis) throws InterruptedException;
 
-  /** What keeps the cluster from being whole, in words. */
   String words();
 }

@@ -40,7 +40,6 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private String shard = "main";
   private volatile boolean closed;
 
-  /** A cluster that was started. */
   RehearsedCluster(LocalCluster cluster, List<String> nodes) {
     this.cluster = cluster;
     this.nodes = new CopyOnWriteArrayList<>(nodes);
@@ -158,7 +157,6 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
     return await(millis, () -> ready() && inPlace());
   }
 
-  /** Something that is asked of the nodes. */
   @FunctionalInterface
   private interface Question {
     boolean holds() throws InterruptedException;
@@ -212,7 +210,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
     return node.groups().stream().anyMatch(log -> log.group().equals(group) && log.leads());
   }
 
-  /** Those that answer. */
+  /** Returns the status of the nodes that respond. */
   private List<PeerStatus> hellos() {
     try {
       return operator.hellos();
@@ -235,7 +233,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
     }
   }
 
-  /** In words how the nodes' logs differ; empty when all are at one index with one hash. */
+  /** Returns an empty string if all nodes have the same index and hash. */
   private String differences(List<PeerStatus> hellos) {
     if (hellos.size() != nodes.size()) {
       return "Only " + hellos.size() + " of " + nodes.size() + " nodes answer. " + words();
@@ -297,7 +295,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
     return ill.isEmpty() ? "" : String.join("; ", ill) + ".";
   }
 
-  /** What a node says itself, or what was seen of its process last. */
+  /** Returns the node's own reason, or else its last output. */
   private String why(LocalClusterStatus.Member member) {
     String reason = member.health().reason();
     String words = reason.isEmpty() ? lastWords(member.name()) : reason;
@@ -305,7 +303,7 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
         + (words.isEmpty() ? "" : ": " + words);
   }
 
-  /** Lets nodes that stand still go on, so that they can be ended in order. */
+  /** Resumes paused nodes, so that they can shut down cleanly. */
   @Override
   public void close() {
     closed = true;

@@ -10,7 +10,6 @@ package io.seatkeeper.testbed.rehearsal;
  * @param calmMillis how long nothing happens afterwards
  */
 record RehearsedFault(Way way, boolean atLeader, long choice, long lastsMillis, long calmMillis) {
-  /** How a fault befalls a node. */
   enum Way {
     KILLED(FaultKind.KILL, 500, 2_500, 9_000),
     PAUSED(FaultKind.PAUSE, 1_500, 4_000, 9_000),
@@ -26,7 +25,7 @@ record RehearsedFault(Way way, boolean atLeader, long choice, long lastsMillis, 
     OUT_OF_REACH(FaultKind.CUT, 1_500, 4_000, 6_000),
     CLOCK_SET(FaultKind.CLOCK, 0, 0, 1_000),
     DISK_FULL(FaultKind.DISK, 3_000, 6_000, 14_000),
-    /** Whoever writes or flushes waits. */
+    /** Writes and flushes block. */
     DISK_HUNG(FaultKind.DISK, 3_000, 8_000, 16_000),
     DATA_LOST(FaultKind.DISK, 500, 1_000, 20_000),
     /** The directory is put back to what it was a while ago, as from a copy of the disk. */
@@ -57,12 +56,13 @@ record RehearsedFault(Way way, boolean atLeader, long choice, long lastsMillis, 
       return mostMillis;
     }
 
-    /** What it usually takes, the recovery included: one that would end too late is not begun. */
+    /**
+     * Returns the usual duration, including recovery. A fault that would end too late is skipped.
+     */
     long wholeMillis() {
       return wholeMillis;
     }
 
-    /** The kind that it belongs to. */
     FaultKind kind() {
       return kind;
     }

@@ -68,7 +68,6 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
     return new RehearsedPayments(new FakeStripeServer(SECRET), keys, seed);
   }
 
-  /** The lines by which nodes take money there. */
   String settings() {
     return "payments: {stripe-keys: '%s', stripe-stand-in: '%s'}%n"
         .formatted(keys, fakeStripeServer.url());
@@ -120,7 +119,7 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
     };
   }
 
-  /** Lets everybody finish, with a provider that behaves, and counts. */
+  /** Lets the buyers finish without provider faults, then audits the payments. */
   CardPaymentAudit end() throws InterruptedException {
     if (buyers == null) {
       throw new IllegalStateException("nobody has begun to buy");

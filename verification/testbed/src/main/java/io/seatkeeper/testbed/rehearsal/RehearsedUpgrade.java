@@ -21,7 +21,6 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
   private static final long READY_MILLIS = 90_000;
   private static final long WATCH_MILLIS = 3_000;
 
-  /** None. */
   static final RehearsedUpgrade NONE =
       new RehearsedUpgrade(Path.of(""), ProgramClasspath.STARTERS, ProgramClasspath.STARTERS);
 
@@ -30,11 +29,6 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
   private final ProgramClasspath target;
   private volatile @Nullable UpgradeReport report;
 
-  /**
-   * An upgrade of the cluster in a folder.
-   *
-   * @param from what its nodes begin with
-   */
   RehearsedUpgrade(Path folder, ProgramClasspath from, ProgramClasspath target) {
     this.folder = folder;
     this.from = from;

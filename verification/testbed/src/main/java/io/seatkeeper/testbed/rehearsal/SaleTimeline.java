@@ -28,9 +28,9 @@ final class SaleTimeline {
    * One request for a hold or a booking.
    *
    * @param startMicros since the rehearsal's start
-   * @param acknowledged whether it was carried out, and its buyer told so
+   * @param acknowledged whether it was applied, and its buyer told so
    * @param booking whether it was for a booking
-   * @param places how many places it got
+   * @param places the quantity granted
    */
   record Asked(
       long startMicros, long endMicros, boolean acknowledged, boolean booking, int places) {}
@@ -173,7 +173,9 @@ final class SaleTimeline {
     return longest;
   }
 
-  /** From when on somebody was asking, of the requests that ended after a moment. */
+  /**
+   * Returns the earliest start of the requests that end after a moment, but not before that moment.
+   */
   private long firstAsked(int at, long lastMicros, long endMicros) {
     long first = endMicros;
     for (int later = at; later < asked.size(); later++) {

@@ -34,7 +34,6 @@ final class TimelineSvgChart {
     this.seconds = Math.max(1, report.line().size());
   }
 
-  /** The picture. */
   static String svg(RehearsalReport report) {
     List<String> nodes = new ArrayList<>();
     for (int node = 1; node <= report.setting().nodes(); node++) {
@@ -64,7 +63,6 @@ final class TimelineSvgChart {
     return LEFT + (WIDTH - LEFT - RIGHT) * Math.clamp(second / seconds, 0.0, 1.0);
   }
 
-  /** Where the longest time without a sale was. */
   private void shadeGap(int bottom) {
     double from = x(report.gap().startMillis() / 1000.0);
     double to = x(report.gap().endMillis() / 1000.0);

@@ -11,7 +11,6 @@ import java.util.Objects;
  * state. It restarts with its peers' state, after which nothing else reveals the problem.
  */
 final class UnexpectedNodeExits {
-  /** What the system calls a full disk. */
   private static final String NO_ROOM = "No space left on device";
 
   private final RehearsalTarget rehearsalTarget;
@@ -19,7 +18,7 @@ final class UnexpectedNodeExits {
   private final Map<String, Integer> seen = new HashMap<>();
 
   /**
-   * Those from now on.
+   * Counts exits from now on.
    *
    * @param diskNode the node that may end because its disk is full; empty for none
    */
@@ -29,7 +28,7 @@ final class UnexpectedNodeExits {
     rehearsalTarget.nodes().forEach(node -> seen.put(node, rehearsalTarget.ends(node)));
   }
 
-  /** Those since the last look that a full disk does not excuse, in words. */
+  /** Describes the exits since the last call that a full disk does not explain. */
   List<String> look() {
     List<String> found = new ArrayList<>();
     for (String node : rehearsalTarget.nodes()) {

@@ -32,7 +32,7 @@ final class FakePaymentIntent {
     return id + "_secret_" + Integer.toHexString(id.hashCode());
   }
 
-  /** How much of it was returned, or is about to be. */
+  /** Includes pending refunds. */
   long returned() {
     return refunds.stream()
         .filter(refund -> !"failed".equals(refund.get("status")))

@@ -138,7 +138,7 @@ final class FakeStripeAccount {
     return ok(intent.document());
   }
 
-  /** What the buyer answers their bank; false where nobody asks (any more). */
+  /** Completes the bank's challenge; false if none is pending. */
   synchronized boolean approve(String secret, boolean approved) {
     for (FakePaymentIntent intent : payments.values()) {
       if (intent.secret().equals(secret) && intent.isOneOf("requires_action")) {
@@ -237,7 +237,7 @@ final class FakeStripeAccount {
     }
   }
 
-  /** Answers the queries that payments need: one of a status, and of what the caller noted. */
+  /** Supports queries by status and metadata. */
   synchronized FakeStripeResponse search(String query) {
     Matcher status = STATUS.matcher(query);
     if (!status.find()) {

@@ -61,9 +61,9 @@ final class FakeStripeEvents {
   }
 
   /**
-   * Notes that something happened.
+   * Stores and delivers an event.
    *
-   * @param before what the fields that changed were before; null where events do not say that
+   * @param before the changed fields' previous values; null if the event has none
    */
   synchronized void happened(
       String type,

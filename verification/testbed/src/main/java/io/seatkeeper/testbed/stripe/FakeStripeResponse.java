@@ -17,7 +17,7 @@ record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
     return new FakeStripeResponse(200, body);
   }
 
-  /** A refusal as Stripe words it; some carry the payment as it is now. */
+  /** A rejection as Stripe words it; some carry the payment as it is now. */
   static FakeStripeResponse refused(
       int status, String type, String code, @Nullable Map<String, @Nullable Object> intent) {
     Map<String, @Nullable Object> error = new LinkedHashMap<>();

@@ -55,42 +55,40 @@ public final class FakeStripeServer implements AutoCloseable {
       new FakeStripeRateLimit(Integer.MAX_VALUE, System::nanoTime);
   private final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
-  /** How a call goes wrong. */
+  /** The failure modes of a call. */
   public enum Mood {
     /** Nothing happens: too many calls. */
     TOO_BUSY,
-    /** What was asked for happens, and the line is cut before the answer. */
+    /** The call takes effect, and the connection closes before the response. */
     CUT_LINE,
-    /** What was asked for happens, and the answer is that something broke. */
+    /** The call takes effect, and returns a server error. */
     BROKEN,
-    /** Nothing happens, and the answer is that something broke: for a day under the same key. */
+    /** The call has no effect, and returns a server error, also when repeated with the same key. */
     FAULTY,
     /** Nothing happens: somebody else's call about the same object is under way. */
     LOCKED,
-    /** The answer comes seconds later, and so does its effect. */
+    /** The response comes seconds later, and so does its effect. */
     SLOW,
     /** The bank does not pay what it had reserved; other calls go well. */
     NO_CAPTURE
   }
 
-  /** Where events are sent. */
   @FunctionalInterface
   public interface Webhook {
-    /** The status that is answered. */
+    /** Returns the response's status. */
     int send(String signature, byte[] body) throws IOException, InterruptedException;
   }
 
-  /** How events come to the webhook. */
   public enum Delivery {
     ONCE,
     TWICE,
     /** They are only kept. */
     NEVER,
-    /** All at once and the last one first, when they are let go. */
+    /** Buffered, then delivered in reverse order when the mode changes. */
     HELD
   }
 
-  /** What was asked under an idempotency key, and answered. */
+  /** The request and response stored under an idempotency key. */
   private record Done(String question, FakeStripeResponse answer) {}
 
   /** Listens on a free port. */
@@ -105,22 +103,21 @@ public final class FakeStripeServer implements AutoCloseable {
     server.start();
   }
 
-  /** Where it is. */
   public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** What the buyer's browser gets for a card. */
+  /** Returns the token that a browser would get for a card. */
   public String token(FakeStripeCard card) {
     return account.token(card);
   }
 
-  /** The buyer answers their bank about the payment with this secret. */
+  /** Completes the bank's challenge for the payment with this client secret. */
   public boolean approve(String secret, boolean approved) {
     return account.approve(secret, approved);
   }
 
-  /** Sends what happens from now on to a node, signed with a secret. */
+  /** Sends future events to a node's webhook, signed with the secret. */
   public void tell(URI node, String secret) {
     HttpClient client = HttpClient.newHttpClient();
     tell(
@@ -137,12 +134,11 @@ public final class FakeStripeServer implements AutoCloseable {
         secret);
   }
 
-  /** The same to whoever is not reached over HTTP. */
+  /** Sends future events to an in-process receiver. */
   public void tell(Webhook webhook, String secret) {
     account.events().sendTo(webhook, secret);
   }
 
-  /** How events come from now on. */
   public void deliver(Delivery delivery) {
     account.events().deliver(delivery);
   }
@@ -180,17 +176,17 @@ public final class FakeStripeServer implements AutoCloseable {
     }
   }
 
-  /** The next calls that change something go like this, one after another. */
+  /** Queues one failure for each of the next POST requests. */
   public void next(Mood... others) {
     moods.addAll(List.of(others));
   }
 
-  /** Draws a mood for each call that changes something, from now on. */
+  /** Sets the source of failures for future POST requests. */
   public void draw(Supplier<Optional<Mood>> other) {
     temper = other;
   }
 
-  /** Somebody rolls the secret key in Stripe's Dashboard: the one before is refused. */
+  /** Somebody rolls the secret key in Stripe's Dashboard: the one before is rejected. */
   public void roll(String newSecretKey) {
     secretKey = newSecretKey;
   }
@@ -205,7 +201,7 @@ public final class FakeStripeServer implements AutoCloseable {
     account.least(amount);
   }
 
-  /** Takes no more calls of a kind in a second from now on. */
+  /** Sets the rate limit for each kind of call. */
   public void limit(int callsPerSecond) {
     limit(callsPerSecond, System::nanoTime);
   }
@@ -226,12 +222,12 @@ public final class FakeStripeServer implements AutoCloseable {
     return List.copyOf(calls);
   }
 
-  /** How many of them were refused because there were too many. */
+  /** Returns the number of rate-limited calls. */
   public int refusals() {
     return refusals.get();
   }
 
-  /** How much money of an order was taken, and not returned. */
+  /** Returns an order's captured amount, less refunds. */
   public long taken(String order) {
     return paymentsOf(order)
         .filter(intent -> intent.isOneOf("succeeded"))
@@ -239,7 +235,7 @@ public final class FakeStripeServer implements AutoCloseable {
         .sum();
   }
 
-  /** How much money of each order was taken, and not returned. */
+  /** Returns each order's captured amount, less refunds. */
   public Map<String, Long> taken() {
     return account.payments().stream()
         .filter(intent -> intent.isOneOf("succeeded"))
@@ -250,7 +246,7 @@ public final class FakeStripeServer implements AutoCloseable {
                 Long::sum));
   }
 
-  /** How much money of an order is reserved. */
+  /** Returns an order's authorised amount that is not captured yet. */
   public long reserved(String order) {
     return paymentsOf(order)
         .filter(intent -> intent.isOneOf("requires_capture"))
