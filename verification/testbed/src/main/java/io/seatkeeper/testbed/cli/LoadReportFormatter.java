@@ -114,7 +114,7 @@ public final class LoadReportFormatter {
         progress.retries());
   }
 
-  /** How much is sold and held, as a bar of fixed width. */
+  /** Draws the sold and held shares as a bar of fixed width. */
   static String bar(SaleProgress progress) {
     long seats = Math.max(1, progress.seats());
     int booked = (int) (BAR * progress.booked() / seats);

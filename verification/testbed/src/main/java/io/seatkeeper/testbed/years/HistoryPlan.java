@@ -69,7 +69,7 @@ record HistoryPlan(
     return start.plus(rate().round().multipliedBy(round));
   }
 
-  /** When all of a round's events are over. */
+  /** Returns the time by which a round's events are over. */
   Instant overAt(int round) {
     return soldAt(round + rate().roundsAhead() + 1);
   }

@@ -17,7 +17,7 @@ record YearsClock(AdjustableTime time, Scheduler scheduler) {
     return time.instant();
   }
 
-  /** How far the node's time is ahead of the machine's. */
+  /** Returns the lead of the node's time over the machine's. */
   Duration offset() {
     return Duration.ofNanos(time.nanos() - System.nanoTime());
   }
