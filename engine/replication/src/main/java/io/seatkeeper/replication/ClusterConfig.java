@@ -115,18 +115,9 @@ public record ClusterConfig(
   }
 
   public ClusterConfig withTls(@Nullable TlsFiles files) {
-    return new ClusterConfig(
-        name,
-        locality,
-        address,
-        listenHost,
-        seeds,
-        votes,
-        voters,
-        repairAfterMillis,
-        electionTimeoutMillis,
-        firstElectionMillis,
-        files);
+    Builder copy = new Builder();
+    copy.tls = files;
+    return copy.build();
   }
 
   public ClusterConfig standing(String itsRegion, boolean mayVote) {
@@ -134,51 +125,26 @@ public record ClusterConfig(
   }
 
   public ClusterConfig standing(Locality itsLocality, boolean mayVote) {
-    return new ClusterConfig(
-        name,
-        itsLocality,
-        address,
-        listenHost,
-        seeds,
-        mayVote,
-        voters,
-        repairAfterMillis,
-        electionTimeoutMillis,
-        firstElectionMillis,
-        tls);
+    Builder copy = new Builder();
+    copy.locality = itsLocality;
+    copy.votes = mayVote;
+    return copy.build();
   }
 
   public ClusterConfig repairingAfter(long millis) {
-    return new ClusterConfig(
-        name,
-        locality,
-        address,
-        listenHost,
-        seeds,
-        votes,
-        voters,
-        millis,
-        electionTimeoutMillis,
-        firstElectionMillis,
-        tls);
+    Builder copy = new Builder();
+    copy.repairAfterMillis = millis;
+    return copy.build();
   }
 
   /**
    * Returns a copy with other election timeouts: until the first leader is known, and afterwards.
    */
   public ClusterConfig withElectionTimeouts(long firstMillis, long laterMillis) {
-    return new ClusterConfig(
-        name,
-        locality,
-        address,
-        listenHost,
-        seeds,
-        votes,
-        voters,
-        repairAfterMillis,
-        laterMillis,
-        firstMillis,
-        tls);
+    Builder copy = new Builder();
+    copy.firstElectionMillis = firstMillis;
+    copy.electionTimeoutMillis = laterMillis;
+    return copy.build();
   }
 
   /** The host of {@link #address}; IPv6 addresses without brackets. */
@@ -216,5 +182,29 @@ public record ClusterConfig(
 
   public String region() {
     return locality.region();
+  }
+
+  private final class Builder {
+    Locality locality = locality();
+    boolean votes = votes();
+    long repairAfterMillis = repairAfterMillis();
+    long electionTimeoutMillis = electionTimeoutMillis();
+    long firstElectionMillis = firstElectionMillis();
+    @Nullable TlsFiles tls = tls();
+
+    ClusterConfig build() {
+      return new ClusterConfig(
+          name,
+          locality,
+          address,
+          listenHost,
+          seeds,
+          votes,
+          voters,
+          repairAfterMillis,
+          electionTimeoutMillis,
+          firstElectionMillis,
+          tls);
+    }
   }
 }

@@ -5,7 +5,6 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.LapsedException;
 import io.seatkeeper.replication.NodeConfig.Batching;
-import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardObserver;
@@ -18,17 +17,13 @@ import io.seatkeeper.replication.thread.Threads;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Turns requests into log entries: takes the queued requests, stamps the time and submits them as
@@ -37,22 +32,19 @@ import org.slf4j.LoggerFactory;
  * time it has applied an entry.
  */
 public final class CommandBatcher implements AutoCloseable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(CommandBatcher.class);
   private static final long LONGEST_NAP_NANOS = Duration.ofMillis(100).toNanos();
   private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private final String shard;
   private final Batching bounds;
   private final CommandQueue queue;
   private final BatchLinger linger;
   private final TimeSource time;
   private final LogClock clock;
   private final InternalCommands internalCommands;
-  private final EntryLog log;
   private final Consumer<Throwable> broken;
   private final ReplyDispatcher replyDispatcher;
   private final Thread thread;
-  private final Map<Long, Batch> inFlight = new ConcurrentHashMap<>();
+  private final InFlightBatches inFlight;
   private final AtomicBoolean idle = new AtomicBoolean();
 
   /** Held while an entry is made. */
@@ -95,16 +87,15 @@ public final class CommandBatcher implements AutoCloseable {
       InternalCommands internalCommands,
       EntryLog log,
       Consumer<Throwable> broken) {
-    this.shard = shard;
     this.bounds = bounds;
     this.queue = new CommandQueue(bounds);
     this.linger = new BatchLinger(queue::commands, time);
     this.time = time;
     this.clock = clock;
     this.internalCommands = internalCommands;
-    this.log = log;
     this.broken = broken;
     this.replyDispatcher = new ReplyDispatcher(shard, queue, time);
+    this.inFlight = new InFlightBatches(shard, log, replyDispatcher, this::wake);
     this.thread = Thread.ofPlatform().name(shard + "-batcher").daemon().unstarted(this::run);
   }
 
@@ -322,7 +313,7 @@ public final class CommandBatcher implements AutoCloseable {
    * as leadership returned may be applied.
    */
   private void beginLeadership() {
-    giveUpOnFlying();
+    inFlight.failAndRemoveAll();
     internalCommands.beginLeadership();
     leadershipIsNew = false;
     firstLeadership.complete(null);
@@ -367,51 +358,17 @@ public final class CommandBatcher implements AutoCloseable {
 
   @SuppressWarnings("NonAtomicVolatileUpdate")
   private void submit(Batch batch) {
-    inFlight.put(batch.callId(), batch);
+    inFlight.add(batch);
     entriesSubmitted++;
     commandsSubmitted += batch.callers();
     observer.entrySubmitted(batch.callers());
     long logMillis = internalCommands.stamp(clock.logMillis());
-    var _ =
-        append(batch.callId(), batch.entry(logMillis, internalCommands.stampWall()))
-            .whenComplete(
-                (fate, failure) -> {
-                  if (fate != Fate.APPLIED) {
-                    inFlight.remove(batch.callId());
-                    wake();
-                    replyDispatcher.fail(
-                        batch,
-                        fate == Fate.NOT_APPENDED
-                            ? ReplyDispatcher.unavailable()
-                            : ReplyDispatcher.unknown());
-                  }
-                });
-  }
-
-  private CompletableFuture<Fate> append(long callId, byte[] entry) {
-    try {
-      return log.append(callId, entry);
-    } catch (RuntimeException e) {
-      LOGGER
-          .atWarn()
-          .addKeyValue("shard", shard)
-          .setCause(e)
-          .log("Could not submit entry {} to the log", callId);
-      return CompletableFuture.completedFuture(Fate.UNKNOWN);
-    }
+    inFlight.appendToLog(batch, batch.entry(logMillis, internalCommands.stampWall()));
   }
 
   private void giveUpOnLate(long now) {
     long oldest = now - Duration.ofMillis(bounds.answerMillis()).toNanos();
-    for (Batch batch : inFlight.values()) {
-      if (batch.submittedNanos() - oldest < 0) {
-        replyDispatcher.fail(
-            batch,
-            new OutcomeUnknownException(
-                "The log did not respond in time: the request may or may not have been executed."
-                    + " Retry with the same idempotency key."));
-      }
-    }
+    inFlight.failOlderThan(oldest);
     Waiting late;
     while ((late = queue.takeOlderThan(oldest)) != null) {
       replyDispatcher.refuse(late, queue.overloaded());
@@ -422,14 +379,7 @@ public final class CommandBatcher implements AutoCloseable {
   private void answerAll() {
     accepting = false;
     refuseQueued();
-    giveUpOnFlying();
-  }
-
-  private void giveUpOnFlying() {
-    for (Batch batch : List.copyOf(inFlight.values())) {
-      inFlight.remove(batch.callId());
-      replyDispatcher.fail(batch, ReplyDispatcher.unknown());
-    }
+    inFlight.failAndRemoveAll();
   }
 
   private void refuseQueued() {
@@ -479,12 +429,7 @@ public final class CommandBatcher implements AutoCloseable {
     running = false;
     LockSupport.unpark(thread);
     Threads.join(thread);
-    for (Batch batch : List.copyOf(inFlight.values())) {
-      replyDispatcher.fail(
-          batch,
-          new OutcomeUnknownException(
-              "The node shut down before the log responded. Retry with the same idempotency key."));
-    }
+    inFlight.failOnShutdown();
     replyDispatcher.close();
   }
 }

@@ -5,7 +5,6 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
@@ -31,16 +30,13 @@ import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.state.AppliedShard;
-import io.seatkeeper.replication.state.ListenerSet;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.ShardStateMachine;
 import io.seatkeeper.replication.state.SnapshotScheduler;
 import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -51,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * This node's access to a shard. Requests go to the batcher if this node leads and to the leader
  * otherwise; reads go to the applied state.
  */
-public final class LocalShard implements Shard, ShardStateMachine.EntryFollower {
+public final class LocalShard implements Shard {
   private static final long EPOCH = 1;
 
   /** The lag, in entries, up to which a replica counts as caught up. */
@@ -70,15 +66,12 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private final Supplier<ShardAuditLogs> audit;
   private final ShardArchives archives;
   private final NodeHealth health;
-  private final ListenerSet listeners = new ListenerSet();
   private final IndexWaiters waiters;
-  private final AtomicLong leaderChanges = new AtomicLong();
+  private final LogEventDispatcher events;
   private volatile boolean closed;
   private volatile @Nullable LatestIndex latest;
-  private volatile LongConsumer tellFollowers = _ -> {};
   private volatile BooleanSupplier onlyVoter = () -> false;
   private volatile boolean caughtUp;
-  private volatile long writtenIndex;
 
   /** Supplies the read index, as confirmed by the leader. */
   interface LatestIndex {
@@ -113,7 +106,9 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     this.audit = audit;
     this.health = health;
     this.waiters = new IndexWaiters(mostWaiters, Thread::startVirtualThread);
-    this.writtenIndex = Math.max(0, applied.index());
+    this.events =
+        new LogEventDispatcher(
+            audit, waiters, batcher, forwarder, time, this::tokenAt, Math.max(0, applied.index()));
     this.archives = archivesOf.apply(this);
   }
 
@@ -283,7 +278,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public Subscription subscribe(ChangeListener listener) {
-    return listeners.add(listener);
+    return events.subscribe(listener);
   }
 
   @Override
@@ -291,11 +286,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     batcher.observe(observer);
     applied.observe(observer);
     snapshots.observe(observer);
-  }
-
-  /** The number of leader changes that this node has observed. */
-  long leaderChanges() {
-    return leaderChanges.get();
   }
 
   @Override
@@ -338,44 +328,14 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     return audit.get().deletedEvents(applied::changedIndex);
   }
 
-  @Override
-  public void committed(long ownCallId) {
-    batcher.committed(ownCallId);
-  }
-
-  @Override
-  public void applied(AppliedShard.Entry entry, @Nullable Long ownCallId) {
-    boolean tick = isTick(entry);
-    if (!tick) {
-      writtenIndex = entry.index();
-    }
-    entry.deleted().forEach(audit.get()::keep);
-    audit.get().append(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
-    listeners.onEntry(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
-    waiters.reached(entry.index());
-    if (ownCallId != null) {
-      batcher.applied(ownCallId, entry, tokenAt(entry.index()));
-      if (batcher.isIdle() && !tick) {
-        tellFollowers.accept(entry.index());
-      }
-    }
-  }
-
   /** The latest applied entry other than a tick, of which followers hear late. */
   public CausalToken lastWrite() {
-    return tokenAt(writtenIndex);
+    return tokenAt(events.writtenIndex());
   }
 
   @Override
   public boolean hasCaughtUp() {
     return caughtUp || isReady();
-  }
-
-  /** The whole state was replaced as of an index. */
-  void replaced(long index) {
-    writtenIndex = index;
-    listeners.onReplaced(index);
-    waiters.reached(index);
   }
 
   /**
@@ -387,13 +347,17 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
    */
   void join(@Nullable LatestIndex source, LongConsumer teller, BooleanSupplier alone) {
     this.latest = source;
-    this.tellFollowers = teller;
+    events.setCommitNotifier(teller);
     this.onlyVoter = alone;
   }
 
   /** Continues the time of a log without a leader from a peer's estimate. */
   public void estimateTime(long logMillis) {
     time.estimate(logMillis);
+  }
+
+  LogEventDispatcher events() {
+    return events;
   }
 
   ShardTime time() {
@@ -431,36 +395,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
       caughtUp = true;
     }
     return caughtUp && lacking <= LITTLE_BEHIND;
-  }
-
-  private static boolean isTick(AppliedShard.Entry entry) {
-    return entry.applied().stream().allMatch(applied -> applied.outcome() instanceof Ticked);
-  }
-
-  @Override
-  public void leaderChanged(boolean known) {
-    if (known) {
-      leaderChanges.incrementAndGet();
-    }
-    if (forwarder != null) {
-      forwarder.wake();
-    }
-  }
-
-  @Override
-  public void passed(long index) {
-    waiters.reached(index);
-  }
-
-  @Override
-  public void leads() {
-    batcher.leads();
-  }
-
-  @Override
-  public void follows() {
-    time.follows();
-    batcher.follows();
   }
 
   void close() {

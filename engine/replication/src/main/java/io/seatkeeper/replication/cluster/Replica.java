@@ -5,22 +5,20 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.archive.ArchivePeers;
 import io.seatkeeper.replication.archive.ArchiveStore;
 import io.seatkeeper.replication.archive.ShardArchives;
-import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerRefusedException;
-import io.seatkeeper.replication.raft.RaftSettings;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.state.CurrentAuditLogs;
 import io.seatkeeper.replication.state.LogRetentionHold;
 import io.seatkeeper.replication.state.LogTruncationWatcher;
 import io.seatkeeper.replication.state.ReplicatedState;
@@ -38,15 +36,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.server.DivisionInfo;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * This node's replica of one shard: the state, its files on disk, and the request path into its
  * log.
  */
-public final class Replica implements ShardStateMachine.Restorer {
+public final class Replica {
   private static final long SNAPSHOT_NANOS = 60_000_000_000L;
   private static final int SNAPSHOT_LOOKS = 50;
   private static final long SNAPSHOT_PAUSE_MILLIS = 10;
@@ -72,10 +64,10 @@ public final class Replica implements ShardStateMachine.Restorer {
   private final LeaderRpcHandler leaderRpcHandler;
   private final LocalShard shard;
   private final ShardStateMachine stateMachine;
-  private volatile ShardAuditLogs audit;
+  private final SnapshotInstaller installer;
+  private final CurrentAuditLogs audit;
   private final boolean founding;
   private volatile boolean pending;
-  private volatile boolean replacing;
   private @Nullable RaftGroupMember member;
 
   /**
@@ -116,10 +108,10 @@ public final class Replica implements ShardStateMachine.Restorer {
     ArchivePeers archivePeers = new ArchivePeers(group, peers, () -> member().archiveMembers());
     ArchiveStore archives = ArchiveStore.open(directory.audit(), archivePeers);
     this.applied = new AppliedShard(restored, archives, time::nanos);
-    this.audit = openAudit(restored);
+    this.audit = new CurrentAuditLogs(directory, health, restored);
     this.snapshots =
         new SnapshotScheduler(
-            store, contents, () -> this.audit, config.upkeep(), time, health, newest);
+            store, contents, audit, config.upkeep(), time, health, newest);
     this.transfer = new SnapshotTransfer(directory, store);
     LogClock clock = new LogClock(time::nanos, time::millis);
     this.batcher =
@@ -148,7 +140,7 @@ public final class Replica implements ShardStateMachine.Restorer {
             clock,
             new ShardTime(clock, applied, batcher, time),
             snapshots,
-            () -> this.audit,
+            audit,
             own ->
                 new ShardArchives(
                     own,
@@ -160,18 +152,13 @@ public final class Replica implements ShardStateMachine.Restorer {
             health,
             config.batching().queueCommands());
     LogTruncationWatcher replaced = new LogTruncationWatcher(directory, health);
-    replaced.appliedBefore(directory.appliedBefore(audit.lastIndexBefore()));
+    replaced.appliedBefore(directory.appliedBefore(audit.get().lastIndexBefore()));
+    LogEventDispatcher events = shard.events();
+    this.installer =
+        new SnapshotInstaller(
+            this::member, peers, transfer, snapshots, applied, audit, events, health);
     this.stateMachine =
-        new ShardStateMachine(clientId, applied, snapshots, shard, health, this, replaced);
-  }
-
-  private ShardAuditLogs openAudit(SnapshotContents.Restored restored) throws IOException {
-    return ShardAuditLogs.open(
-        directory.audit(),
-        restored.auditHeads(),
-        restored::isArchived,
-        restored.after().index(),
-        this::auditBroke);
+        new ShardStateMachine(clientId, applied, snapshots, events, health, installer, replaced);
   }
 
   /** Ties the replica to its log, before that is opened. */
@@ -183,10 +170,6 @@ public final class Replica implements ShardStateMachine.Restorer {
       shard.join(
           leaderRpcHandler::acknowledgedIndex, itsMember::tellCommitted, itsMember::isOnlyVoter);
     }
-  }
-
-  private PeerChannels channels() {
-    return Objects.requireNonNull(peers);
   }
 
   public String group() {
@@ -256,26 +239,6 @@ public final class Replica implements ShardStateMachine.Restorer {
             && LogVerifier.oldestFile(directory.log()) >= index);
   }
 
-  public ReplicaStatus status() throws IOException {
-    RaftServer.Division division = member().division();
-    DivisionInfo info = division.getInfo();
-    TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-    AppliedShard.Reached reached = applied.reached();
-    SnapshotId snapshot = snapshots.store().newest();
-    return new ReplicaStatus(
-        group,
-        member().role(),
-        member().votes(),
-        info.getCurrentTerm(),
-        info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
-        last == null ? reached.index() : Math.max(last.getIndex(), reached.index()),
-        division.getRaftLog().getLastCommittedIndex(),
-        reached.index(),
-        reached.stateHash(),
-        snapshot == null ? 0 : snapshot.index(),
-        snapshot == null ? 0 : snapshots.store().file(snapshot).toFile().lastModified());
-  }
-
   public LocalShard shard() {
     return shard;
   }
@@ -297,19 +260,8 @@ public final class Replica implements ShardStateMachine.Restorer {
     return transfer;
   }
 
-  /**
-   * The time at which the newest snapshot became durable, by this machine's clock; empty for none.
-   */
-  OptionalLong snapshotWallMillis() {
-    SnapshotId newest = snapshots.store().newest();
-    try {
-      return newest == null
-          ? OptionalLong.empty()
-          : OptionalLong.of(Files.getLastModifiedTime(snapshots.store().file(newest)).toMillis());
-    } catch (IOException e) {
-      // A newer one has just taken its place: the next look finds that.
-      return OptionalLong.empty();
-    }
+  SnapshotStore snapshotStore() {
+    return snapshots.store();
   }
 
   public AppliedShard applied() {
@@ -363,73 +315,9 @@ public final class Replica implements ShardStateMachine.Restorer {
     return states.encode(Request.unkeyed(new Tick()));
   }
 
-  @Override
-  public @Nullable SnapshotId fetch(String leaderAddress) throws IOException {
-    replacing = true;
-    try {
-      // The library forgets what is on its way to the disk when a snapshot takes the log's place:
-      // later entries would wait for it for ever.
-      member().awaitRest();
-      SnapshotId fetched = transfer.fetch(channels(), leaderAddress, this::isHere);
-      if (fetched != null) {
-        snapshots.verify(fetched);
-        snapshots.store().adopt(fetched, snapshots.store().incoming());
-      }
-      return fetched;
-    } finally {
-      replacing = false;
-    }
-  }
-
-  /**
-   * Ratis accepts no entries until the leader repeats its snapshot offer, normally several times a
-   * second. A lost leader does not, nor does a successor that has the entries, and commits that
-   * need this node would stall. So this node repeats the offer itself.
-   */
-  @Override
-  public void awaitUse(TermIndex firstInLeadersLog, CountDownLatch isUsed) {
-    try {
-      while (!isUsed.await(RaftSettings.UNHEARD_MILLIS, TimeUnit.MILLISECONDS)
-          && !health.isBroken()
-          && !health.isClosing()) {
-        member().offerSnapshot(firstInLeadersLog);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   /** Whether a snapshot is being downloaded or installed. */
   boolean isReplacing() {
-    return replacing || stateMachine.getLifeCycleState() != LifeCycle.State.RUNNING;
-  }
-
-  /**
-   * Whether this node already has everything in a snapshot. A re-added member is always offered
-   * one, and may have the entries without knowing that they are committed. Installing it would then
-   * discard the entries after it.
-   */
-  private boolean isHere(SnapshotId snapshot) {
-    try {
-      return snapshot.index() <= applied.index()
-          || member()
-              .division()
-              .getRaftLog()
-              .contains(TermIndex.valueOf(snapshot.term(), snapshot.index()));
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  @Override
-  public void restore() throws IOException {
-    SnapshotContents.Restored restored = snapshots.reload(applied);
-    if (restored != null) {
-      audit.close();
-      directory.adoptAudit(restored.after().index());
-      audit = openAudit(restored);
-      shard.replaced(restored.after().index());
-    }
+    return installer.isFetching() || stateMachine.getLifeCycleState() != LifeCycle.State.RUNNING;
   }
 
   private void batcherBroke(Throwable failure) {
@@ -438,18 +326,6 @@ public final class Replica implements ShardStateMachine.Restorer {
         "The node cannot submit requests to the log: "
             + failure
             + ". Restart the node and report this.",
-        failure);
-  }
-
-  private void auditBroke(IOException failure) {
-    health.breaks(
-        StopReason.DISK,
-        "The audit log under "
-            + directory.audit()
-            + " cannot be written: "
-            + NodeHealth.rootMessage(failure)
-            + ". Free up disk space or replace the disk, then restart: everything acknowledged is"
-            + " in the log.",
         failure);
   }
 
@@ -482,6 +358,6 @@ public final class Replica implements ShardStateMachine.Restorer {
 
   /** Closes the files, after the log. */
   public void closeFiles() {
-    audit.close();
+    audit.get().close();
   }
 }

@@ -1,10 +1,14 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.ShardReplicationStatus;
 import io.seatkeeper.replication.ShardReplicationStatus.Lag;
 import io.seatkeeper.replication.ShardReplicationStatus.Leadership;
 import io.seatkeeper.replication.raft.RaftSettings;
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.state.AppliedShard;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,10 +21,12 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
-/** Reads this node's replication status in each shard; takes no lock of a shard. */
+/** Reads this node's replication status. Only {@link #replicaStatus} takes a shard's lock. */
 public final class ReplicationStatusReader {
   /** Spans several heartbeats. */
   private static final long REACHABLE_MILLIS = 2 * RaftSettings.UNHEARD_MILLIS;
@@ -41,7 +47,7 @@ public final class ReplicationStatusReader {
   }
 
   private ShardReplicationStatus of(Replica replica) {
-    OptionalLong snapshot = replica.snapshotWallMillis();
+    OptionalLong snapshot = snapshotWallMillis(replica);
     boolean known = false;
     Leadership leadership = null;
     try {
@@ -54,7 +60,42 @@ public final class ReplicationStatusReader {
       // The log is not open: nobody is known, and nothing is led.
     }
     return new ShardReplicationStatus(
-        replica.group(), known, replica.shard().leaderChanges(), snapshot, leadership);
+        replica.group(), known, replica.shard().events().leaderChanges(), snapshot, leadership);
+  }
+
+  public static ReplicaStatus replicaStatus(Replica replica) throws IOException {
+    RaftServer.Division division = replica.member().division();
+    DivisionInfo info = division.getInfo();
+    TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+    AppliedShard.Reached reached = replica.applied().reached();
+    SnapshotId snapshot = replica.snapshotStore().newest();
+    return new ReplicaStatus(
+        replica.group(),
+        replica.member().role(),
+        replica.member().votes(),
+        info.getCurrentTerm(),
+        info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
+        last == null ? reached.index() : Math.max(last.getIndex(), reached.index()),
+        division.getRaftLog().getLastCommittedIndex(),
+        reached.index(),
+        reached.stateHash(),
+        snapshot == null ? 0 : snapshot.index(),
+        snapshot == null ? 0 : replica.snapshotStore().file(snapshot).toFile().lastModified());
+  }
+
+  /**
+   * The time at which the newest snapshot became durable, by this machine's clock; empty for none.
+   */
+  private static OptionalLong snapshotWallMillis(Replica replica) {
+    SnapshotId newest = replica.snapshotStore().newest();
+    try {
+      return newest == null
+          ? OptionalLong.empty()
+          : OptionalLong.of(Files.getLastModifiedTime(replica.snapshotStore().file(newest)).toMillis());
+    } catch (IOException e) {
+      // A newer one has just taken its place: the next look finds that.
+      return OptionalLong.empty();
+    }
   }
 
   private @Nullable Leadership leadership(RaftGroupMember member) throws IOException {

@@ -40,16 +40,12 @@ import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.Scheduler;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
@@ -69,18 +65,11 @@ public final class Node implements AutoCloseable {
   private final @Nullable PeerTls tls;
   private final @Nullable ClusterParticipant participant;
   private final ReplicationStatusReader statusReader;
-  private final ShardLoader loader;
-  private final ElectionEligibility electionEligibility;
-  private final @Nullable EarlyElection election;
-  private final ProgressWatchdog progress;
   private final @Nullable PlacementController placement;
   private final WorkerPool workers;
   private final @Nullable Stop lastStop;
   private final PersonalDataLog people;
-  private final DurableMarkerTask marker;
-  private final AtomicBoolean closed = new AtomicBoolean();
-  private boolean markerStarted;
-  private boolean orderly;
+  private final NodeLifecycle lifecycle;
 
   private Node(
       NodeConfig config,
@@ -139,17 +128,17 @@ public final class Node implements AutoCloseable {
       this.workers = new PeerWorkerPool(admin, replicas, peers, service, config.time());
       expansion = new ShardExpansion(identity, logs.catalogue(), admin, service, config.time());
     }
-    this.loader = new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
+    ShardLoader loader = new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
     new NodeRpcHandler(directory, health, config.time()).answerAt(service);
     this.statusReader =
         new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
-    this.electionEligibility = new ElectionEligibility(logs::members, config.scheduler());
-    this.election =
+    ElectionEligibility electionEligibility = new ElectionEligibility(logs::members, config.scheduler());
+    EarlyElection election =
         cluster == null || peers == null
             ? null
             : new EarlyElection(peers, service, cluster.electionTimeoutMillis());
     BooleanSupplier member = participant == null ? () -> true : participant::isMember;
-    this.progress = new ProgressWatchdog(replicas, member, config.patience(), health);
+    ProgressWatchdog progress = new ProgressWatchdog(replicas, member, config.patience(), health);
     this.people =
         new PersonalDataLog(
             logs.named(NodeIdentity.PEOPLE),
@@ -159,7 +148,23 @@ public final class Node implements AutoCloseable {
             config.scheduler(),
             health);
     List<DurableMarkerTask.Promise> promises = List.of(logs::promise, ages::keep);
-    this.marker = new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
+    DurableMarkerTask marker = new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
+    this.lifecycle =
+        new NodeLifecycle(
+            config,
+            health,
+            directory,
+            logs,
+            raft,
+            tls,
+            participant,
+            loader,
+            electionEligibility,
+            election,
+            progress,
+            placement,
+            people,
+            marker);
   }
 
   /**
@@ -224,63 +229,13 @@ public final class Node implements AutoCloseable {
       try (SupersededClusterCheck clusterCheck =
           SupersededClusterCheck.lookFor(config, directory.identity())) {
         node = new Node(config, health, directory, states, steps, lastStop, traces);
-        node.start(clusterCheck);
+        node.lifecycle.start(clusterCheck);
       }
       return node;
     } catch (IOException | RuntimeException e) {
       abandon(node, directory, health, lastStop);
       throw StartFailure.of(config, e);
     }
-  }
-
-  private void start(SupersededClusterCheck clusterCheck) throws IOException {
-    logs.onEvery(Replica::start);
-    raft.start();
-    progress.start();
-    if (participant == null) {
-      gate().awaitLeadership();
-    } else {
-      startAsMember(participant, clusterCheck);
-    }
-    if (!markerStarted) {
-      startMarker();
-    }
-    health.recordsWith(directory.stop()::write);
-    health.opened();
-    people.start();
-    loader.start();
-    cluster().ifPresent(ClusterParticipant::opened);
-    placement().ifPresent(PlacementController::start);
-    LOGGER.info(
-        "Node {} is open at log index {}",
-        directory.identity().node(),
-        logs.catalogue().applied().index());
-  }
-
-  private StartupGate gate() {
-    return new StartupGate(logs, loader, health, config.time());
-  }
-
-  private void startMarker() {
-    marker.start();
-    markerStarted = true;
-  }
-
-  private void startAsMember(ClusterParticipant cluster, SupersededClusterCheck clusterCheck)
-      throws IOException {
-    if (directory.identity().founder() && !directory.isFormed()) {
-      // Until its logs have their first entries, it begins anew at its next start. Nobody is taken
-      // in before.
-      gate().awaitLeadership();
-    }
-    // From here on it may be asked to vote, and must remember that it was.
-    startMarker();
-    electionEligibility.start();
-    Optional.ofNullable(election).ifPresent(it -> logs.onEvery(log -> it.watch(log.member())));
-    cluster.start();
-    Duration timeout =
-        Duration.ofMillis(Objects.requireNonNull(config.cluster()).electionTimeoutMillis());
-    gate().awaitMembership(cluster, clusterCheck, timeout);
   }
 
   private static void abandon(
@@ -294,7 +249,7 @@ public final class Node implements AutoCloseable {
       if (node == null) {
         directory.close();
       } else {
-        node.release();
+        node.lifecycle.release();
       }
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Could not clean up after a failed start", e);
@@ -417,35 +372,7 @@ public final class Node implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (!closed.compareAndSet(false, true)) {
-      return;
-    }
-    loader.close();
-    if (participant != null && !health.isBroken()) {
-      participant.handOverAll();
-    }
-    health.closing();
-    people.close();
-    logs.all().forEach(Replica::drain);
-    try {
-      if (!health.isBroken()) {
-        logs.all().forEach(Replica::writeSnapshot);
-      }
-      if (markerStarted && !health.isBroken()) {
-        marker.renew();
-      }
-      orderly = !health.isBroken();
-      release();
-    } catch (IOException e) {
-      health.breaks(
-          StopReason.DISK,
-          "The data directory "
-              + config.dataDirectory()
-              + " could not be closed cleanly: "
-              + NodeHealth.rootMessage(e)
-              + ". Everything acknowledged is in the log; check the disk, then restart.",
-          e);
-    }
+    lifecycle.close();
   }
 
   /** Fails all waiting requests so that they are retried elsewhere, and lets another node lead. */
@@ -453,34 +380,6 @@ public final class Node implements AutoCloseable {
     logs.all().forEach(replica -> replica.batcher().abandon());
     if (participant != null) {
       raft.closeElsewhere();
-    }
-  }
-
-  private void release() throws IOException {
-    closed.set(true);
-    placement().ifPresent(PlacementController::close);
-    if (participant != null) {
-      participant.close();
-    }
-    people.close();
-    progress.close();
-    electionEligibility.close();
-    Optional.ofNullable(election).ifPresent(EarlyElection::close);
-    logs.all().forEach(Replica::stop);
-    if (markerStarted) {
-      marker.close();
-    }
-    try {
-      raft.close();
-    } finally {
-      logs.all().forEach(Replica::closeFiles);
-      if (tls != null) {
-        tls.close();
-      }
-      if (orderly && !health.isBroken()) {
-        directory.stop().write(new Stop(StopReason.ORDERLY, ""));
-      }
-      directory.close();
     }
   }
 }

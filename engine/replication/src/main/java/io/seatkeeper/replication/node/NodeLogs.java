@@ -6,6 +6,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.cluster.RaftGroupMember;
 import io.seatkeeper.replication.cluster.Replica;
+import io.seatkeeper.replication.cluster.ReplicationStatusReader;
 import io.seatkeeper.replication.personaldata.PersonalDataState;
 import io.seatkeeper.replication.raft.RaftMetricsReader;
 import io.seatkeeper.replication.state.ReplicatedState;
@@ -130,7 +131,7 @@ final class NodeLogs {
     for (Replica replica : all) {
       try {
         if (replica.isBegun()) {
-          statuses.add(replica.status());
+          statuses.add(ReplicationStatusReader.replicaStatus(replica));
         }
       } catch (IOException e) {
         LOGGER.debug("{} is not open", replica.group(), e);

@@ -1,0 +1,129 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.core.outcome.Outcome.Ticked;
+import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.ChangeListener;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.audit.ShardAuditLogs;
+import io.seatkeeper.replication.batch.CommandBatcher;
+import io.seatkeeper.replication.batch.LeaderForwarder;
+import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.state.ListenerSet;
+import io.seatkeeper.replication.state.ShardStateMachine;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes a log's applied entries and leader changes on to the audit logs, listeners, waiting
+ * readers and callers. Callers get their replies last.
+ */
+final class LogEventDispatcher implements ShardStateMachine.EntryFollower {
+  private final Supplier<ShardAuditLogs> audit;
+  private final IndexWaiters waiters;
+  private final CommandBatcher batcher;
+  private final @Nullable LeaderForwarder forwarder;
+  private final ShardTime time;
+  private final LongFunction<CausalToken> tokens;
+  private final ListenerSet listeners = new ListenerSet();
+  private final AtomicLong leaderChanges = new AtomicLong();
+  private volatile LongConsumer tellFollowers = _ -> {};
+  private volatile long writtenIndex;
+
+  LogEventDispatcher(
+      Supplier<ShardAuditLogs> audit,
+      IndexWaiters waiters,
+      CommandBatcher batcher,
+      @Nullable LeaderForwarder forwarder,
+      ShardTime time,
+      LongFunction<CausalToken> tokens,
+      long writtenIndex) {
+    this.audit = audit;
+    this.waiters = waiters;
+    this.batcher = batcher;
+    this.forwarder = forwarder;
+    this.time = time;
+    this.tokens = tokens;
+    this.writtenIndex = writtenIndex;
+  }
+
+  Shard.Subscription subscribe(ChangeListener listener) {
+    return listeners.add(listener);
+  }
+
+  void setCommitNotifier(LongConsumer notifier) {
+    tellFollowers = notifier;
+  }
+
+  /** The index of the last applied entry other than a tick. */
+  long writtenIndex() {
+    return writtenIndex;
+  }
+
+  /** The number of leader changes that this node has observed. */
+  long leaderChanges() {
+    return leaderChanges.get();
+  }
+
+  @Override
+  public void committed(long ownCallId) {
+    batcher.committed(ownCallId);
+  }
+
+  @Override
+  public void applied(AppliedShard.Entry entry, @Nullable Long ownCallId) {
+    boolean tick = isTick(entry);
+    if (!tick) {
+      writtenIndex = entry.index();
+    }
+    entry.deleted().forEach(audit.get()::keep);
+    audit.get().append(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
+    listeners.onEntry(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
+    waiters.reached(entry.index());
+    if (ownCallId != null) {
+      batcher.applied(ownCallId, entry, tokens.apply(entry.index()));
+      if (batcher.isIdle() && !tick) {
+        tellFollowers.accept(entry.index());
+      }
+    }
+  }
+
+  private static boolean isTick(AppliedShard.Entry entry) {
+    return entry.applied().stream().allMatch(applied -> applied.outcome() instanceof Ticked);
+  }
+
+  @Override
+  public void passed(long index) {
+    waiters.reached(index);
+  }
+
+  /** The whole state was replaced as of an index. */
+  void replaced(long index) {
+    writtenIndex = index;
+    listeners.onReplaced(index);
+    waiters.reached(index);
+  }
+
+  @Override
+  public void leaderChanged(boolean known) {
+    if (known) {
+      leaderChanges.incrementAndGet();
+    }
+    if (forwarder != null) {
+      forwarder.wake();
+    }
+  }
+
+  @Override
+  public void leads() {
+    batcher.leads();
+  }
+
+  @Override
+  public void follows() {
+    time.follows();
+    batcher.follows();
+  }
+}
