@@ -10,7 +10,6 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
-import io.seatkeeper.replication.peer.ShardPlacementsMessage;
 import io.seatkeeper.replication.raft.EmptySeeds;
 import io.seatkeeper.replication.raft.PeerTls;
 import io.seatkeeper.replication.storage.DataDirectory;

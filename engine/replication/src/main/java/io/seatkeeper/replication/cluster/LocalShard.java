@@ -27,6 +27,7 @@ import io.seatkeeper.replication.archive.ShardArchives;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.LeaderForwarder;
+import io.seatkeeper.replication.batch.ShardTime;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.state.AppliedShard;

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.LeaderForwarder;
+import io.seatkeeper.replication.batch.ShardTime;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.ListenerSet;
 import io.seatkeeper.replication.state.ShardStateMachine;

@@ -11,6 +11,7 @@ import io.seatkeeper.replication.archive.ArchiveStore;
 import io.seatkeeper.replication.archive.ShardArchives;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.LeaderForwarder;
+import io.seatkeeper.replication.batch.ShardTime;
 import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.peer.PeerChannels;

@@ -1,6 +1,5 @@
-package io.seatkeeper.replication.cluster;
+package io.seatkeeper.replication.batch;
 
-import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.time.PeerLivenessWindow;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A shard's elapsed time on this node: from its own clock if it leads, otherwise as reported by the
  * leader.
  */
-final class ShardTime {
+public final class ShardTime {
   private final LogClock clock;
   private final AppliedShard applied;
   private final CommandBatcher batcher;
@@ -36,7 +35,7 @@ final class ShardTime {
     }
   }
 
-  ShardTime(LogClock clock, AppliedShard applied, CommandBatcher batcher, TimeSource time) {
+  public ShardTime(LogClock clock, AppliedShard applied, CommandBatcher batcher, TimeSource time) {
     this.clock = clock;
     this.applied = applied;
     this.batcher = batcher;
@@ -44,7 +43,7 @@ final class ShardTime {
   }
 
   /** The current time; errs high on a follower. */
-  long logMillis() {
+  public long logMillis() {
     if (batcher.isLeading()) {
       return ownLogMillis();
     }
@@ -56,7 +55,7 @@ final class ShardTime {
   }
 
   /** The current time; errs low on a follower. */
-  long leastLogMillis() {
+  public long leastLogMillis() {
     Heard last = heard;
     return batcher.isLeading()
         ? ownLogMillis()
@@ -75,21 +74,21 @@ final class ShardTime {
    * @param askedNanos the time of the request, on this process's monotonic clock
    * @param valid for how long the response counts as recent
    */
-  void heard(long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
+  public void heard(long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
     heard = new Heard(logMillis, appliedIndex, askedNanos, time.nanos());
     fresh = valid;
     led = null;
   }
 
   /** Starts the time from an estimate, unless it is running. */
-  void estimate(long logMillis) {
+  public void estimate(long logMillis) {
     if (heard == null) {
       heard = new Heard(logMillis, applied.index(), time.nanos(), time.nanos());
     }
   }
 
   /** Call this before the batcher gives up leadership. */
-  void follows() {
+  public void follows() {
     if (batcher.isLeading()) {
       long nowNanos = time.nanos();
       led = new Heard(ownLogMillis(), applied.index(), nowNanos, nowNanos);
@@ -99,7 +98,7 @@ final class ShardTime {
   /**
    * The applied index that the leader recently reported; -1 if this node leads or has no report.
    */
-  long leadersIndex() {
+  public long leadersIndex() {
     boolean recent = fresh.isValid();
     Heard last = heard;
     return batcher.isLeading() || last == null || !recent ? -1 : last.appliedIndex();

@@ -1,17 +1,19 @@
-package io.seatkeeper.replication.peer;
+package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerWriter;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes the shards of placement groups for another node. */
-public final class ShardPlacementsMessage {
+final class ShardPlacementsMessage {
   /** Keeps the message far below the maximum response size. */
   private static final int MOST = 50_000;
 
   private ShardPlacementsMessage() {}
 
-  public static byte[] toBytes(List<ShardPlacementView> placements) {
+  static byte[] toBytes(List<ShardPlacementView> placements) {
     int count = Math.min(placements.size(), MOST);
     PeerWriter writer = new PeerWriter().number(count);
     for (ShardPlacementView each : placements.subList(0, count)) {
@@ -27,7 +29,7 @@ public final class ShardPlacementsMessage {
     return writer.toBytes();
   }
 
-  public static List<ShardPlacementView> of(byte[] bytes) {
+  static List<ShardPlacementView> of(byte[] bytes) {
     PeerReader reader = new PeerReader(bytes);
     long count = reader.number();
     List<ShardPlacementView> placements = new ArrayList<>();
