@@ -14,18 +14,18 @@ import io.seatkeeper.core.codec.wire.UploadPartMessage;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.state.Archive;
-import io.seatkeeper.core.state.ChartUploadSnapshot;
 import io.seatkeeper.core.state.EventStateSnapshot;
 import io.seatkeeper.core.state.HoldTokenTableSnapshot;
 import io.seatkeeper.core.state.IdempotencyCacheSnapshot;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.PlacementGroupMoveRecord;
-import io.seatkeeper.core.state.PlacementGroupUploadSnapshot;
 import io.seatkeeper.core.state.ShardPlacementSnapshot;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.StoredChart;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.TokenLifecycle;
+import io.seatkeeper.core.upload.ChartUploadSnapshot;
+import io.seatkeeper.core.upload.PlacementGroupUploadSnapshot;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.io.IOException;
 import java.util.Iterator;
@@ -35,10 +35,10 @@ import java.util.Map;
 
 /** Writes a state as a snapshot's parts. */
 final class SnapshotWriter {
-  /** How many tokens or requests one part has at most, so that no part grows without bound. */
+  /** The maximum number of entries per part, which bounds its size. */
   static final int PART_ENTRIES = 10_000;
 
-  /** The range of event numbers of a shard that was given none, which no snapshot mentions. */
+  /** The default range of event numbers, which snapshots omit. */
   static final int FIRST_EVENT = 1;
 
   static final int LAST_EVENT = Integer.MAX_VALUE - 1;

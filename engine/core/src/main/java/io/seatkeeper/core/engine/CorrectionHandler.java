@@ -13,6 +13,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.InvariantBrokenException;
+import io.seatkeeper.core.state.OrderAccounting;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -162,7 +163,6 @@ final class CorrectionHandler {
         && order.ledger().secondPayments().isEmpty();
   }
 
-  /** A place is there for the order to take. */
   private @Nullable Refused place(CorrectOrder command, int at, OrderView order) {
     OrderItem item = command.taken().get(at).item();
     Refused refused = selectionCheck.event(item.event(), null);
@@ -211,7 +211,6 @@ final class CorrectionHandler {
     return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
   }
 
-  /** What a command makes of an order's lines and money. */
   private final class Correction {
     private final CorrectOrder command;
     private final OrderView order;
@@ -302,10 +301,10 @@ final class CorrectionHandler {
       List<OrderLine> lines = new ArrayList<>(left);
       lines.addAll(taken);
       OrderView corrected =
-          order.corrected(
+          OrderAccounting.applyCorrection(
+              order,
               lines,
-              order
-                  .correctionsSoFar()
+              OrderAccounting.correctionsSoFar(order)
                   .with(paidFor(returned), command.kept())
                   .with(command.event(), -command.allowance()),
               wallMillis);
@@ -321,7 +320,7 @@ final class CorrectionHandler {
                             .numbering(order.lines(), order.corrections().count())));
       }
       if (order.awaitsPayment()) {
-        corrected = corrected.charging(corrected.total());
+        corrected = OrderAccounting.withCharge(corrected, corrected.total());
       }
       boolean follows = VersionedFeature.CAPTURING.isIn(state.behaviourVersion());
       return follows && order.saved() > 0 ? corrected.saving(saved()) : corrected;
@@ -332,7 +331,7 @@ final class CorrectionHandler {
       return order.awaitsPayment() ? lines.stream().map(OrderLine::unpaid).toList() : lines;
     }
 
-    /** What the code still saves: places that come in for others can be as cheap as those were. */
+    /** The promo code's remaining discount, which carries over to exchanged places. */
     private long saved() {
       long lost = savedBy(returned) - savedBy(taken);
       return Math.max(0, order.saved() - Math.max(0, lost));

@@ -73,10 +73,10 @@ final class DeletionHandler {
       if (keepsDeleted()) {
         makeRoomFor(event);
         if (sells(event)) {
-          state.setSale(event, event.sale().in(SaleState.PAUSED));
+          state.events().setSale(event, event.sale().in(SaleState.PAUSED));
         }
         long until = state.logMillis() + Limits.DELETED_MILLIS;
-        state.setDeletion(event, new Deletion(state.wallMillis(), until));
+        state.events().setDeletion(event, new Deletion(state.wallMillis(), until));
         changes.event(event, EventFact.DELETED, event.key());
       } else {
         forget(event, EventFact.DELETED);
@@ -85,7 +85,7 @@ final class DeletionHandler {
     }
   }
 
-  /** Brings a deleted event back, if no other one has its key. */
+  /** Restores a deleted event, unless another one has its key. */
   final class BringBack implements Handler<BringEventBack> {
     @Override
     public @Nullable Outcome check(BringEventBack command) {
@@ -97,7 +97,7 @@ final class DeletionHandler {
       if (!event.isDeleted()) {
         return new EventUpdated(event.number());
       }
-      return state.eventByKey(event.key()) == null
+      return state.events().findByKey(event.key()) == null
           ? null
           : new Refused(Rejection.EVENT_KEY_TAKEN, event.key());
     }
@@ -105,13 +105,13 @@ final class DeletionHandler {
     @Override
     public Outcome carryOut(BringEventBack command) {
       EventState event = selectionCheck.event(command.event());
-      state.setDeletion(event, Deletion.NONE);
+      state.events().setDeletion(event, Deletion.NONE);
       changes.event(event, EventFact.BROUGHT_BACK, event.key());
       return new EventUpdated(event.number());
     }
   }
 
-  /** Forgets a deleted event before its time. */
+  /** Purges a deleted event ahead of schedule. */
   final class Forget implements Handler<ForgetEvent> {
     @Override
     public @Nullable Outcome check(ForgetEvent command) {
@@ -135,21 +135,21 @@ final class DeletionHandler {
     }
   }
 
-  /** Forgets the events whose time is over, but none with money that is still to be settled. */
+  /** Purges deleted events whose retention has ended, unless they have unsettled orders. */
   void forgetWhatIsDue() {
     left.clear();
-    while (state.nextForgettingLogMillis() <= state.logMillis()) {
-      EventState event = state.nextToForget();
+    while (state.events().nextPurgeLogMillis() <= state.logMillis()) {
+      EventState event = state.events().nextToPurge();
       if (has(event, OrderView::isUnsettled)) {
         long later = state.logMillis() + Limits.UNSETTLED_MILLIS;
-        state.setDeletion(event, new Deletion(event.deletion().wallMillis(), later));
+        state.events().setDeletion(event, new Deletion(event.deletion().wallMillis(), later));
       } else {
         forget(event, EventFact.FORGOTTEN);
       }
     }
   }
 
-  /** What events left behind that were forgotten by the latest request, or by its time. */
+  /** The events with orders that were purged while the latest request was applied. */
   List<DeletedEvent> left() {
     return left.isEmpty() ? List.of() : List.copyOf(left);
   }
@@ -163,11 +163,11 @@ final class DeletionHandler {
     return refused == null ? selectionCheck.isThere(event) : refused;
   }
 
-  /** Nobody loses a place that is being bought, or bought one of a sale that goes on. */
+  /** Rejects deletion while places are held, or while an event with bookings is on sale. */
   private @Nullable Refused whileItSells(EventState event) {
     InventoryCounts counts = event.view().counts();
     WorkspaceView workspace = state.catalogue().workspace(event.origin().workspace());
-    // Who tries something out, tidies up without ado.
+    // Holds and plain bookings do not block deletion in test mode.
     boolean live = workspace == null || workspace.mode() == Mode.LIVE;
     if (live && counts.held() > 0) {
       return new Refused(Rejection.PLACES_HELD, event.key());
@@ -181,14 +181,14 @@ final class DeletionHandler {
     return sale == SaleState.ON_SALE || sale == SaleState.SCHEDULED;
   }
 
-  /** Of events that nobody ever bought anything of, a workspace keeps the last ones only. */
+  /** A workspace retains only the most recently deleted of its events without sales. */
   private void makeRoomFor(EventState event) {
     if (!isUnsold(event)) {
       return;
     }
     List<EventState> kept = new ArrayList<>();
     long objects = event.objects().size();
-    for (EventState other : state.events()) {
+    for (EventState other : state.events().all()) {
       boolean near = other.origin().workspace().equals(event.origin().workspace());
       if (near && other.isDeleted() && !other.isFrozen() && isUnsold(other)) {
         kept.add(other);

@@ -95,7 +95,6 @@ final class PlacementGroupActivationHandler {
     return new GroupActivated(command.group(), command.epoch());
   }
 
-  /** There is room to know something of one more group. */
   static @Nullable Refused room(ShardState state, String group) {
     return state.groups().size() >= Limits.GROUPS && !state.groups().knows(group)
         ? new Refused(Rejection.TOO_MUCH_STATE, "placement groups")
@@ -107,7 +106,7 @@ final class PlacementGroupActivationHandler {
     return refused == null ? GroupUploads.shape(command) : refused;
   }
 
-  /** Reads the whole group, of which the last piece is at hand. */
+  /** Decodes and validates the whole group when its last chunk arrives. */
   private @Nullable Refused whole(ActivateGroupChunk command) {
     try {
       PlacementGroupExportDecoder exported =
@@ -186,9 +185,9 @@ final class PlacementGroupActivationHandler {
     return null;
   }
 
-  /** Nothing here is in the way of the group, and there is room for it. */
+  /** Checks that the group conflicts with nothing on this shard, and fits within its limits. */
   private @Nullable Refused fits(PlacementGroupContent read) {
-    long objects = state.eventObjectCount();
+    long objects = state.events().objectCount();
     int last = 0;
     for (EventStateSnapshot event : read.events()) {
       if (!event.origin().group().equals(read.group()) || event.number() <= last) {
@@ -200,7 +199,7 @@ final class PlacementGroupActivationHandler {
       }
       objects += event.cells().length / 2;
     }
-    if (state.eventCount() + read.events().size() > Limits.EVENTS
+    if (state.events().size() + read.events().size() > Limits.EVENTS
         || objects > Limits.EVENT_OBJECTS) {
       return new Refused(Rejection.TOO_MUCH_STATE, "events");
     }

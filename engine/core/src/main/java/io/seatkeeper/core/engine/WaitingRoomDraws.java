@@ -31,8 +31,8 @@ final class WaitingRoomDraws {
   }
 
   /**
-   * Nobody gets into a draw once the sale has opened, however that came. Where it is postponed
-   * after a draw, those who join from now on get one of their own.
+   * Closes the draw once the sale has opened, for whatever reason. If the sale is postponed after a
+   * draw, opens another for the visitors who join from now on.
    */
   void followSale(EventState event) {
     WaitingRoomState room = event.room();
@@ -46,7 +46,7 @@ final class WaitingRoomDraws {
       boolean isEmpty = room.draw().firstBatch() == room.batches().size();
       int number = room.draws().size() - (isEmpty ? 1 : 0);
       if (number < Limits.ROOM_DRAWS) {
-        state.setDraw(event, number, QueueDraw.openFrom(room.batches().size()));
+        state.events().setDraw(event, number, QueueDraw.openFrom(room.batches().size()));
       }
     }
   }
@@ -57,7 +57,7 @@ final class WaitingRoomDraws {
         && event.sale().opensAtWallMillis() - room.plan().drawBeforeMillis() > state.wallMillis();
   }
 
-  /** Why a seed is not taken, or the answer where it is known already; null when it is news. */
+  /** Returns a rejection, the outcome for an already recorded seed, or null for a new one. */
   @Nullable Outcome check(RecordSeed command, EventState event) {
     if (command.milestones().length() != DrawSeedChain.MILESTONES * QueueDrawHasher.BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "milestones");
@@ -77,7 +77,7 @@ final class WaitingRoomDraws {
           ? new SeedRecorded(event.number())
           : differs;
     }
-    // An organiser may give up a beacon that is silent: the draw then says so for good.
+    // An organiser may abandon an unresponsive beacon, which the draw records permanently.
     boolean named = !draw.beacon().isEmpty();
     boolean fits =
         command.beaconValue().length() > 0 ? named : !named || room.plan().beacon().isEmpty();
@@ -88,7 +88,7 @@ final class WaitingRoomDraws {
     WaitingRoomState room = Objects.requireNonNull(event.room());
     int number = numberOf(command.line(), room);
     QueueDraw draw = room.draws().get(number);
-    state.setDraw(event, number, draw.seeded(command.beaconValue(), command.milestones()));
+    state.events().setDraw(event, number, draw.seeded(command.beaconValue(), command.milestones()));
     return new SeedRecorded(event.number());
   }
 
@@ -103,7 +103,6 @@ final class WaitingRoomDraws {
     return -1;
   }
 
-  /** Closes the draw of an event that has one. */
   void close(EventState event, WaitingRoomState room) {
     byte[] line = hashes.line(event.key(), room.plan().puzzle().toArray());
     for (JoinBatch batch : room.batches()) {
@@ -114,10 +113,12 @@ final class WaitingRoomDraws {
     long people = first == batches ? 0 : room.people() - room.peopleBefore(first);
     long now =
         VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion()) ? state.wallMillis() : 0;
-    state.setDraw(
-        event,
-        room.draws().size() - 1,
-        room.draw().closedWith(batches, people, Bytes.copyOf(line), now, room.plan().beacon()));
+    state
+        .events()
+        .setDraw(
+            event,
+            room.draws().size() - 1,
+            room.draw().closedWith(batches, people, Bytes.copyOf(line), now, room.plan().beacon()));
     changes.event(event, EventFact.DRAW_CLOSED, event.key());
   }
 }

@@ -165,7 +165,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
   }
 
   private Outcome carryOut(SetRoom command, EventState event) {
-    state.setRoom(event, command.plan());
+    state.events().setRoom(event, command.plan());
     changes.event(event, EventFact.ROOM_CHANGED, command.plan().on() ? "ON" : "OFF");
     draws.followSale(event);
     return new RoomSet(event.number());
@@ -209,7 +209,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
             || state.wallMillis() >= opensAt - room.plan().opensBeforeMillis());
   }
 
-  /** The door stands still where it is paused, or nothing is on sale behind it. */
+  /** Admission does not advance while it is paused or the event is not on sale. */
   private static @Nullable Outcome check(MoveDoor command, EventState event) {
     WaitingRoomState room = event.room();
     if (room == null) {

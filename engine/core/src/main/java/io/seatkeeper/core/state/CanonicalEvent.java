@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An event's image in canonical order. The internal numbers of orders and buyers, and the order of
+ * An event snapshot in canonical order. The internal numbers of orders and buyers, and the order of
  * an area's shares, may differ between replicas and after a restore; here they do not.
  */
 final class CanonicalEvent {
@@ -23,7 +23,6 @@ final class CanonicalEvent {
     this.buyers = new Renumbering(image.buyers(), image.buyerCounts());
   }
 
-  /** The same event in a fixed order. */
   static EventStateSnapshot of(EventStateSnapshot image) {
     return new CanonicalEvent(image).image();
   }

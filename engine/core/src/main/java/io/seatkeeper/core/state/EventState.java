@@ -21,7 +21,7 @@ public final class EventState {
   /** The highest code a custom status may have: with codes from 3, an event may have 60. */
   public static final int HIGHEST_STATUS = 62;
 
-  /** Channels an event may have, what belongs to none counted as one. */
+  /** The maximum number of channels, counting "no channel" as one. */
   public static final int CHANNELS = 1001;
 
   private static final List<String> GIVEN_STATUSES = List.of("free", "held", "booked");
@@ -39,6 +39,7 @@ public final class EventState {
   private final Int2ObjectHashMap<String> blockReasons = new Int2ObjectHashMap<>();
   private final Int2ObjectHashMap<String> extraData = new Int2ObjectHashMap<>();
   private final EventView view;
+  private final EventOwnership ownership;
   private ChartVersion chart;
   private EventInventoryTable objects;
   private AreaState[] areas;
@@ -53,7 +54,7 @@ public final class EventState {
   private boolean frozen;
   private Deletion deletion = Deletion.NONE;
 
-  /** A new event with every object free; its version is 0 until its creation is told. */
+  /** A new event with every object free; its version is 0 until its creation is published. */
   EventState(
       StateHash hash,
       OrderTable allOrders,
@@ -64,7 +65,7 @@ public final class EventState {
       EventSettings settings) {
     this.hash = hash;
     this.view = new EventReader(this, allOrders);
-    this.salt = StateHashTerms.eventSalt(number);
+    this.salt = EventHashTerms.eventSalt(number);
     this.waitingList = new WaitingList(hash, salt);
     this.number = number;
     this.origin = origin;
@@ -74,15 +75,16 @@ public final class EventState {
     this.settings = settings;
     this.orders =
         new RefCountedNames(
-            hash, StateHashTerms.orders(salt), "orders count what they have booked");
+            hash, EventHashTerms.orders(salt), "orders count what they have booked");
     this.buyers =
-        new RefCountedNames(hash, StateHashTerms.buyers(salt), "buyers count what they have taken");
+        new RefCountedNames(hash, EventHashTerms.buyers(salt), "buyers count what they have taken");
+    this.ownership = new EventOwnership(this, orders, buyers);
     this.statuses =
         new InternedNames(
-            hash, (code, status) -> StateHashTerms.status(salt, code, status), GIVEN_STATUSES);
+            hash, (code, status) -> EventHashTerms.status(salt, code, status), GIVEN_STATUSES);
     this.channels =
         new InternedNames(
-            hash, (code, channel) -> StateHashTerms.channel(salt, code, channel), GIVEN_CHANNELS);
+            hash, (code, channel) -> EventHashTerms.channel(salt, code, channel), GIVEN_CHANNELS);
     Venue venue = chart.venue();
     this.objects = new EventInventoryTable(hash, salt, orders, buyers, venue);
     this.areas = new AreaState[venue.areaCount()];
@@ -118,8 +120,8 @@ public final class EventState {
   }
 
   /**
-   * Goes over to another version of the chart, which continues this one and leaves what is taken
-   * where it is. What is gone there loses all that was said of it.
+   * Switches to a chart version that preserves the indexes and all taken places. Removed objects
+   * lose their properties.
    */
   void setChart(ChartVersion next) {
     Venue newer = next.venue();
@@ -158,7 +160,7 @@ public final class EventState {
   }
 
   public void setSale(EventSale newSale) {
-    hash.replace(StateHashTerms.sale(salt, sale), StateHashTerms.sale(salt, newSale));
+    hash.replace(EventHashTerms.sale(salt, sale), EventHashTerms.sale(salt, newSale));
     sale = newSale;
   }
 
@@ -167,16 +169,15 @@ public final class EventState {
   }
 
   public void setPrices(Prices newPrices) {
-    hash.replace(StateHashTerms.prices(salt, prices), StateHashTerms.prices(salt, newPrices));
+    hash.replace(EventHashTerms.prices(salt, prices), EventHashTerms.prices(salt, newPrices));
     prices = newPrices;
   }
 
-  /** Its waiting room; null when it has none, and nothing is left of an earlier one. */
+  /** Null if the event has no waiting room, and no state of an earlier one. */
   public @Nullable WaitingRoomState room() {
     return room == null || room.isUnused() ? null : room;
   }
 
-  /** Its waiting room, which is there from now on. */
   WaitingRoomState openRoom() {
     if (room == null) {
       room = new WaitingRoomState(hash, salt);
@@ -184,7 +185,7 @@ public final class EventState {
     return room;
   }
 
-  /** When the draw of its waiting room closes; {@link Long#MAX_VALUE} when no time closes it. */
+  /** The scheduled close of its waiting room's draw; {@link Long#MAX_VALUE} for none. */
   public long drawClosesAtWallMillis() {
     return room == null
         ? Long.MAX_VALUE
@@ -208,7 +209,6 @@ public final class EventState {
     return frozen;
   }
 
-  /** Since when, and for how long, it is kept for its organiser only. */
   public Deletion deletion() {
     return deletion;
   }
@@ -224,6 +224,10 @@ public final class EventState {
 
   public EventInventoryTable objects() {
     return objects;
+  }
+
+  public EventOwnership ownership() {
+    return ownership;
   }
 
   public InternedNames statuses() {
@@ -243,7 +247,7 @@ public final class EventState {
     return areas[venue().areaOf(object)];
   }
 
-  /** How many people one object is for: the chairs of a whole table, otherwise 1. */
+  /** The quantity that an object counts as: the chairs of a whole table, otherwise 1. */
   public int people(int object) {
     return objects.isTable(object) ? venue().object(object).capacity() : 1;
   }
@@ -260,25 +264,23 @@ public final class EventState {
         : "";
   }
 
-  /** People an order has booked in an area. */
   public int areaBookedBy(int object, String order) {
     int number = orders.numberOf(order);
     return number < 0 ? 0 : area(object).bookedBy(number);
   }
 
-  /** The same for any object: 1 or 0 unless it is an area. */
+  /** The quantity booked by an order: 1 or 0 unless the object is an area. */
   public int bookedBy(int object, String order) {
     return objects.isArea(object)
         ? areaBookedBy(object, order)
         : orderOf(object).equals(order) ? 1 : 0;
   }
 
-  /** Whether an order has booked anything. */
   public boolean hasBookedUnder(String order) {
     return orders.count(order) > 0;
   }
 
-  /** People of a buyer, held and booked. */
+  /** A buyer's quantity, held plus booked. */
   public int peopleOf(String buyer) {
     return buyers.count(buyer);
   }
@@ -305,79 +307,10 @@ public final class EventState {
   }
 
   public void describe(String newName, EventSettings newSettings) {
-    long before = StateHashTerms.eventFacts(salt, name, settings);
+    long before = EventHashTerms.eventFacts(salt, name, settings);
     name = newName;
     settings = newSettings;
-    hash.replace(before, StateHashTerms.eventFacts(salt, name, settings));
-  }
-
-  public void hold(int object, long token, String buyer) {
-    objects.move(object, EventView.FREE, 0, EventView.HELD, token);
-    buyers.add(buyer, people(object));
-  }
-
-  /** Books what a token holds; the token's buyer goes on counting it. */
-  public void bookHeld(int object, long token, String buyer, String order) {
-    int buyerNumber = buyers.numberOf(buyer);
-    if (buyerNumber < 0) {
-      throw new InvariantBrokenException("buyers count what they have taken");
-    }
-    long owner = EventInventoryTable.bookedBy(orders.add(order, people(object)), buyerNumber);
-    objects.move(object, EventView.HELD, token, EventView.BOOKED, owner);
-  }
-
-  public void bookFree(int object, String order, String buyer) {
-    int people = people(object);
-    long owner = EventInventoryTable.bookedBy(orders.add(order, people), buyers.add(buyer, people));
-    objects.move(object, EventView.FREE, 0, EventView.BOOKED, owner);
-  }
-
-  /** Takes a held object from its token. */
-  public void takeFromToken(int object, long token, String buyer, int status) {
-    objects.move(object, EventView.HELD, token, status, 0);
-    buyers.remove(buyer, people(object));
-  }
-
-  /** Takes a booked object from its order. */
-  public void takeFromOrder(int object, int status) {
-    long owner = objects.owner(object);
-    objects.move(object, EventView.BOOKED, owner, status, 0);
-    orders.remove(EventInventoryTable.orderOf(owner), people(object));
-    buyers.remove(EventInventoryTable.buyerOf(owner), people(object));
-  }
-
-  /** Gives an object nobody owns another status. */
-  public void setStatus(int object, int status) {
-    objects.move(object, objects.status(object), 0, status, 0);
-  }
-
-  public void holdInArea(int object, int place, long token, String buyer, int quantity) {
-    area(object).hold(place, token, quantity);
-    buyers.add(buyer, quantity);
-  }
-
-  public void bookHeldInArea(int object, long token, String buyer, String order, int quantity) {
-    int buyerNumber = buyers.numberOf(buyer);
-    if (buyerNumber < 0) {
-      throw new InvariantBrokenException("buyers count what they have taken");
-    }
-    area(object).bookHeld(token, orders.add(order, quantity), buyerNumber, quantity);
-  }
-
-  public void bookInArea(int object, int place, String order, String buyer, int quantity) {
-    int orderNumber = orders.add(order, quantity);
-    area(object).book(place, orderNumber, buyers.add(buyer, quantity), quantity);
-  }
-
-  public void takeFromTokenInArea(int object, long token, String buyer, int quantity) {
-    area(object).releaseHeld(token, quantity);
-    buyers.remove(buyer, quantity);
-  }
-
-  public void takeFromOrderInArea(int object, String order, int quantity) {
-    int orderNumber = orders.numberOf(order);
-    area(object).releaseBooked(orderNumber, quantity);
-    orders.remove(orderNumber, quantity);
+    hash.replace(before, EventHashTerms.eventFacts(salt, name, settings));
   }
 
   public void setForSale(int object, boolean forSale) {
@@ -387,16 +320,16 @@ public final class EventState {
   /** Blocks an object for a reason, or unblocks it when the reason is empty. */
   public void setBlockReason(int object, String reason) {
     hash.replace(
-        StateHashTerms.blockReason(salt, object, blockReason(object)),
-        StateHashTerms.blockReason(salt, object, reason));
+        EventHashTerms.blockReason(salt, object, blockReason(object)),
+        EventHashTerms.blockReason(salt, object, reason));
     put(blockReasons, object, reason);
     objects.setBlocked(object, !reason.isEmpty());
   }
 
   public void setExtraData(int object, String text) {
     hash.replace(
-        StateHashTerms.extraData(salt, object, extraData(object)),
-        StateHashTerms.extraData(salt, object, text));
+        EventHashTerms.extraData(salt, object, extraData(object)),
+        EventHashTerms.extraData(salt, object, text));
     put(extraData, object, text);
   }
 
@@ -404,7 +337,6 @@ public final class EventState {
     objects.setChannel(object, channels.numberFor(channel));
   }
 
-  /** Replaces an area's allotments. */
   public void setAllotments(int object, int[] channelNumbers, int[] capacities) {
     area(object).setAllotments(channelNumbers, capacities);
   }
@@ -430,10 +362,10 @@ public final class EventState {
   }
 
   void setVersion(long newVersion, boolean newFenced) {
-    long before = StateHashTerms.eventVersion(salt, version, fenced);
+    long before = EventHashTerms.eventVersion(salt, version, fenced);
     version = newVersion;
     fenced = newFenced;
-    hash.replace(before, StateHashTerms.eventVersion(salt, version, fenced));
+    hash.replace(before, EventHashTerms.eventVersion(salt, version, fenced));
   }
 
   void setFrozen(boolean newFrozen) {
@@ -442,11 +374,10 @@ public final class EventState {
 
   void setDeletion(Deletion newDeletion) {
     hash.replace(
-        StateHashTerms.deletion(salt, deletion), StateHashTerms.deletion(salt, newDeletion));
+        EventHashTerms.deletion(salt, deletion), EventHashTerms.deletion(salt, newDeletion));
     deletion = newDeletion;
   }
 
-  /** The sum of the event's terms, from its content. */
   long terms() {
     long sum = ownTerms() + orders.terms() + buyers.terms();
     sum += statuses.terms() + channels.terms();
@@ -458,23 +389,23 @@ public final class EventState {
     }
     long[] texts = new long[1];
     blockReasons.forEachInt(
-        (object, reason) -> texts[0] += StateHashTerms.blockReason(salt, object, reason));
+        (object, reason) -> texts[0] += EventHashTerms.blockReason(salt, object, reason));
     extraData.forEachInt(
-        (object, text) -> texts[0] += StateHashTerms.extraData(salt, object, text));
+        (object, text) -> texts[0] += EventHashTerms.extraData(salt, object, text));
     return sum + texts[0] + waitingList.terms() + (room == null ? 0 : room.terms());
   }
 
   private long ownTerms() {
     return identityTerm()
-        + StateHashTerms.eventFacts(salt, name, settings)
-        + StateHashTerms.sale(salt, sale)
-        + StateHashTerms.prices(salt, prices)
-        + StateHashTerms.deletion(salt, deletion)
-        + StateHashTerms.eventVersion(salt, version, fenced);
+        + EventHashTerms.eventFacts(salt, name, settings)
+        + EventHashTerms.sale(salt, sale)
+        + EventHashTerms.prices(salt, prices)
+        + EventHashTerms.deletion(salt, deletion)
+        + EventHashTerms.eventVersion(salt, version, fenced);
   }
 
   private long identityTerm() {
-    return StateHashTerms.eventIdentity(
+    return EventHashTerms.eventIdentity(
         salt,
         origin.key(),
         origin.workspace(),

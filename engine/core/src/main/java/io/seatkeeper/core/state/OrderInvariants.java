@@ -38,14 +38,14 @@ public final class OrderInvariants {
     }
     require(open == opened, "open orders are known to their tokens");
     checkMarks();
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       EventRevenueView counted = money.get(event.number());
       EventRevenueView known = counted == null ? EventRevenueView.NONE : counted;
       require(known.equals(state.orders().money(event.number())), "money is counted");
     }
   }
 
-  /** Uses of codes are counted, and no receipt has another's number. */
+  /** Checks the usage counts of promo codes, and that receipt numbers are unique. */
   private void checkMarks() {
     PromoCodeUsageTable codes = new PromoCodeUsageTable();
     OrderTable.Receipts receipts = new OrderTable.Receipts();
@@ -59,7 +59,7 @@ public final class OrderInvariants {
         require(counted, "receipts are counted");
       }
     }
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       require(
           codes.of(event.number()).equals(state.orders().codesUsed(event.number())),
           "uses of codes are counted");
@@ -80,9 +80,9 @@ public final class OrderInvariants {
   }
 
   /**
-   * Checks what an order must satisfy by itself.
+   * Checks the invariants that involve only the order itself.
    *
-   * @throws InvariantBrokenException when it does not
+   * @throws InvariantBrokenException when one is broken
    */
   public static void checkAmounts(OrderView order) {
     long total = order.orderFee() + order.corrections().adjusted();

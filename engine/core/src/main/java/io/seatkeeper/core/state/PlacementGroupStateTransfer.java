@@ -21,10 +21,10 @@ public final class PlacementGroupStateTransfer {
 
   /** The events of a group, by number. */
   public List<EventState> events(String group) {
-    return state.events().stream().filter(event -> event.group().equals(group)).toList();
+    return state.events().all().stream().filter(event -> event.group().equals(group)).toList();
   }
 
-  /** Stops a group, and parks what is held of it; one that is frozen already gets a later epoch. */
+  /** Freezes a group and parks its holds. An already frozen group gets the later epoch. */
   public void freeze(String group, long epoch, String toShard) {
     PlacementGroupMoveRecord before = state.groups().group(group);
     if (before.state() == GroupState.FROZEN) {
@@ -34,7 +34,7 @@ public final class PlacementGroupStateTransfer {
           .put(PlacementGroupMoveRecord.frozen(before, epoch, toShard, since, before.parked()));
       return;
     }
-    events(group).forEach(event -> state.setFrozen(event, true));
+    events(group).forEach(event -> state.events().setFrozen(event, true));
     List<ParkedToken> parked = park();
     state
         .groups()
@@ -43,17 +43,17 @@ public final class PlacementGroupStateTransfer {
   }
 
   /**
-   * Lets a frozen group go on, with what was held of it.
+   * Unfreezes a group and resumes its holds.
    *
-   * @param epoch of the move that is given up; freezes up to it are refused from now on
-   * @return the tokens that hold something of it again
+   * @param epoch of the abandoned move; freezes up to it are rejected from now on
+   * @return the tokens whose holds were resumed
    */
   public long[] unfreeze(String group, long epoch) {
     PlacementGroupMoveRecord frozen = state.groups().group(group);
     long frozenMillis = state.logMillis() - frozen.frozenLogMillis();
     for (EventState event : events(group)) {
-      state.setDeletion(event, event.deletion().delayed(frozenMillis));
-      state.setFrozen(event, false);
+      state.events().setDeletion(event, event.deletion().delayed(frozenMillis));
+      state.events().setFrozen(event, false);
       WaitingRoomState room = event.room();
       if (room != null) {
         room.delay(frozenMillis);
@@ -64,7 +64,7 @@ public final class PlacementGroupStateTransfer {
     return give(frozen.parked());
   }
 
-  /** Refuses a freeze or an activation with this epoch, should one come later. */
+  /** Rejects any later freeze or activation with this epoch. */
   public void refuseMovesUntil(String group, long epoch) {
     state.groups().put(state.groups().group(group).refusingUntil(epoch));
   }
@@ -94,13 +94,13 @@ public final class PlacementGroupStateTransfer {
   }
 
   /**
-   * Makes a group active with everything in it.
+   * Loads an exported group and activates it.
    *
-   * @return the tokens that hold something of it, or were ended where it comes from
+   * @return the tokens that have holds in it, or were ended on its previous shard
    */
   public long[] activate(PlacementGroupContent content) {
     for (EventStateSnapshot event : content.events()) {
-      state.restoreEvent(event.delayed(state.logMillis()));
+      state.events().restore(event.delayed(state.logMillis()));
     }
     state
         .groups()
@@ -126,21 +126,21 @@ public final class PlacementGroupStateTransfer {
   public void forget(String group) {
     List<EventState> events = events(group);
     int[] numbers = events.stream().mapToInt(EventState::number).toArray();
-    events.forEach(state::removeEvent);
+    events.forEach(state.events()::remove);
     state.requests().forgetGroup(group);
     state.orders().forgetGroup(group);
     state.groups().put(state.groups().group(group).moved(numbers));
   }
 
   /**
-   * Whether what an export says of a group hangs together.
+   * Checks that an exported group is consistent.
    *
-   * @throws InvariantBrokenException when it does not
+   * @throws InvariantBrokenException when it is not
    */
   public static void verify(PlacementGroupContent content, List<ChartVersion> charts) {
     ShardState alone = new ShardState();
     charts.forEach(chart -> alone.catalogue().addChart(chart.kept()));
-    content.events().forEach(alone::restoreEvent);
+    content.events().forEach(alone.events()::restore);
     content.orders().forEach(alone.orders()::put);
     alone
         .moves()
@@ -154,11 +154,10 @@ public final class PlacementGroupStateTransfer {
     alone.verify();
   }
 
-  /** Brings back what is known of a group. */
   void restore(PlacementGroupMoveRecord group) {
     state.groups().put(group);
     if (group.state() == GroupState.FROZEN) {
-      events(group.group()).forEach(event -> state.setFrozen(event, true));
+      events(group.group()).forEach(event -> state.events().setFrozen(event, true));
       state.orders().freeze(group.group());
     }
   }

@@ -18,7 +18,6 @@ final class ShardReader implements ShardView {
   private final ShardState state;
   private final ArchiveLookup archive;
 
-  /** See {@link ArchiveLookup#ArchiveLookup}. */
   ShardReader(ShardState state, @Nullable ArchiveSource source) {
     this.state = state;
     this.archive = new ArchiveLookup(state, source);
@@ -66,7 +65,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public long nextOpeningWallMillis() {
-    return state.nextOpeningWallMillis();
+    return state.events().nextOpeningWallMillis();
   }
 
   @Override
@@ -123,7 +122,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable EventView eventByKey(String key) {
-    EventState found = state.eventByKey(key);
+    EventState found = state.events().findByKey(key);
     return found == null ? archive.eventByKey(key) : found.view();
   }
 
@@ -135,7 +134,7 @@ final class ShardReader implements ShardView {
   @Override
   public List<EventView> eventsWithRooms() {
     List<EventView> views = new ArrayList<>();
-    for (EventState event : state.events()) {
+    for (EventState event : state.events().all()) {
       WaitingRoomState room = event.room();
       if (room != null && room.plan().on() && !event.isDeleted()) {
         views.add(event.view());
@@ -157,7 +156,7 @@ final class ShardReader implements ShardView {
     return choosing;
   }
 
-  /** A token that has held nothing yet is not known. */
+  /** A token that has held nothing yet may not be registered. */
   private boolean isChoosing(EventView event, AdmittedVisitor entry) {
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(entry.token());
@@ -180,8 +179,8 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<EventView> residentEvents() {
-    List<EventView> views = new ArrayList<>(state.eventCount());
-    for (EventState event : state.events()) {
+    List<EventView> views = new ArrayList<>(state.events().size());
+    for (EventState event : state.events().all()) {
       if (!event.isDeleted()) {
         views.add(event.view());
       }
@@ -191,12 +190,15 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<EventView> deletedEvents() {
-    return state.events().stream().filter(EventState::isDeleted).map(EventState::view).toList();
+    return state.events().all().stream()
+        .filter(EventState::isDeleted)
+        .map(EventState::view)
+        .toList();
   }
 
   @Override
   public int eventCount() {
-    return state.eventCount();
+    return state.events().size();
   }
 
   @Override
@@ -310,7 +312,7 @@ final class ShardReader implements ShardView {
     return new ShardIndexes(state, archive);
   }
 
-  /** What a token holds: events in the order of their first holding. */
+  /** A token's holds, with the events in the order of their first hold. */
   private List<Selection> selections(int slot) {
     TokenTable tokens = state.tokens();
     int count = tokens.holdings(slot);

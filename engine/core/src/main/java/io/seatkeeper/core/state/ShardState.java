@@ -1,24 +1,16 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.EventSettings;
-import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.hash.StateHash;
-import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.core.waitingroom.QueueDraw;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The whole state of one shard. Only the engine may change it. */
 public final class ShardState {
-  /** The first event's number, unless the shard's numbers were given. */
+  /** The default first event number. */
   static final int FIRST_EVENT = 1;
 
-  /** The last event's number, unless the shard's numbers were given. */
+  /** The default last event number. */
   static final int LAST_EVENT = Integer.MAX_VALUE - 1;
 
   private final StateHash hash = new StateHash();
@@ -29,14 +21,9 @@ public final class ShardState {
   private final ShardPlacementTable placements = new ShardPlacementTable(hash);
   private final PlacementGroupMoveTable groups = new PlacementGroupMoveTable(hash);
   private final OrderTable orders = new OrderTable(hash, groups);
+  private final EventTable events = new EventTable(hash, catalogue, orders);
   private final ArchiveTable archives = new ArchiveTable(hash);
   private final PlacementGroupStateTransfer moves = new PlacementGroupStateTransfer(this);
-  private final SaleAndDrawTimers saleTimes = new SaleAndDrawTimers();
-  private final PurgeSchedule deletionTimes = new PurgeSchedule();
-  private final Int2ObjectHashMap<EventState> eventByNumber = new Int2ObjectHashMap<>();
-  private final Object2ObjectHashMap<String, EventState> eventByKey = new Object2ObjectHashMap<>();
-  private final List<EventState> events = new ArrayList<>();
-  private final ChangeJournal<Integer> eventJournal = new ChangeJournal<>();
   private final ShardView view = new ShardReader(this, null);
   private long index;
   private long position;
@@ -50,9 +37,7 @@ public final class ShardState {
   private int nextEvent = FIRST_EVENT;
   private int receiptSeries;
   private long clockTermNow;
-  private long eventObjects;
 
-  /** The state of a shard that has seen nothing. */
   public ShardState() {
     clockTermNow = clockTerm();
     hash.add(clockTermNow + boundsTerm());
@@ -86,58 +71,43 @@ public final class ShardState {
     return orders;
   }
 
+  public EventTable events() {
+    return events;
+  }
+
   public ArchiveTable archives() {
     return archives;
   }
 
-  /** What takes placement groups out of this state and into it. */
   public PlacementGroupStateTransfer moves() {
     return moves;
   }
 
   /** The event with a number, deleted or not, or null. */
   public @Nullable EventState event(int number) {
-    return eventByNumber.get(number);
+    return events.find(number);
   }
 
   /** Whether the shard has an event, in memory or archived. */
   public boolean hasEvent(int number) {
-    return eventByNumber.containsKey(number) || archives.withEvent(number) != null;
+    return events.contains(number) || archives.withEvent(number) != null;
   }
 
-  /** The event with a key that is not deleted, or null. */
-  public @Nullable EventState eventByKey(String key) {
-    return eventByKey.get(key);
-  }
-
-  /** Whether another event can have a number of its own. */
+  /** Whether an unused event number is left. */
   public boolean hasEventNumbers() {
     return nextFreeEvent() <= lastEvent;
   }
 
-  /** Whether the shard has ever created an event. */
   public boolean hasCreatedEvents() {
     return nextEvent > firstEvent;
   }
 
-  /** The first number of the shard's events. */
   public int firstEvent() {
     return firstEvent;
   }
 
-  /** The last number of the shard's events. */
   public int lastEvent() {
     return lastEvent;
-  }
-
-  /** How many events there are, deleted ones included. */
-  public int eventCount() {
-    return events.size();
-  }
-
-  /** Objects of all events together. */
-  public long eventObjectCount() {
-    return eventObjects;
   }
 
   public long index() {
@@ -208,7 +178,7 @@ public final class ShardState {
     clockTermNow = term;
   }
 
-  /** Wall time goes on from here, should it be later than the latest the shard has seen. */
+  /** Advances the wall time to another shard's, if that is later. */
   void seeWallMillis(long elsewhereWallMillis) {
     wallMillis = Math.max(wallMillis, elsewhereWallMillis);
     long term = clockTerm();
@@ -216,83 +186,12 @@ public final class ShardState {
     clockTermNow = term;
   }
 
-  /** The latest wall time the shard has seen; 0 while its behaviour takes no care of that. */
+  /** The latest wall time seen; 0 if the behaviour version does not track it. */
   long latestWallMillis() {
     return isWallSteady() ? wallMillis : 0;
   }
 
-  /**
-   * When time next opens a sale or closes the draw of a waiting room; {@link Long#MAX_VALUE} when
-   * it does neither.
-   */
-  public long nextOpeningWallMillis() {
-    return saleTimes.nextWallMillis();
-  }
-
-  /** Whether time has yet to do something to a sale. */
-  public boolean hasOpenings() {
-    return !saleTimes.isEmpty();
-  }
-
-  /** The event to whose sale time does something next; there must be one. */
-  public EventState nextToOpen() {
-    return Objects.requireNonNull(eventByNumber.get(saleTimes.nextEvent()));
-  }
-
-  /** Changes an event's name and settings. */
-  public void describe(EventState event, String name, EventSettings settings) {
-    event.describe(name, settings);
-    eventJournal.add(event.number());
-  }
-
-  ChangeJournal<Integer> eventJournal() {
-    return eventJournal;
-  }
-
-  /** Changes where an event's sale stands. */
-  public void setSale(EventState event, EventSale sale) {
-    saleTimes.change(event, () -> event.setSale(sale));
-  }
-
-  /** Changes how an event's waiting room works. */
-  public void setRoom(EventState event, WaitingRoomSettings plan) {
-    saleTimes.change(event, () -> event.openRoom().setPlan(plan));
-  }
-
-  /** Replaces a draw of an event's waiting room, or adds one after the last. */
-  public void setDraw(EventState event, int number, QueueDraw draw) {
-    saleTimes.change(event, () -> event.openRoom().setDraw(number, draw));
-  }
-
-  /** Lets time do nothing to an event that stands still, until it goes on. */
-  void setFrozen(EventState event, boolean frozen) {
-    deletionTimes.remove(event);
-    saleTimes.change(event, () -> event.setFrozen(frozen));
-    deletionTimes.add(event);
-  }
-
-  /** When time next forgets a deleted event; {@link Long#MAX_VALUE} when it never does. */
-  public long nextForgettingLogMillis() {
-    return deletionTimes.nextLogMillis();
-  }
-
-  /** The event that time forgets next; there must be one. */
-  public EventState nextToForget() {
-    return Objects.requireNonNull(eventByNumber.get(deletionTimes.nextEvent()));
-  }
-
-  /**
-   * Deletes an event, which keeps all that is in it but its key, or brings it back. Its key must be
-   * free then.
-   */
-  public void setDeletion(EventState event, Deletion deletion) {
-    leaveLists(event);
-    event.setDeletion(deletion);
-    enterLists(event);
-    eventJournal.add(event.number());
-  }
-
-  /** From some behaviour on, wall time never falls, so that no sale shuts again. */
+  /** Wall time must not fall once sales are scheduled, or an open sale could close again. */
   private boolean isWallSteady() {
     return VersionedFeature.SELLING.isIn(behaviourVersion);
   }
@@ -326,39 +225,14 @@ public final class ShardState {
     int number = nextFreeEvent();
     nextEvent = number + 1;
     hash.replace(before, boundsTerm());
-    EventState event = new EventState(hash, orders, number, origin, chart, name, settings);
-    enter(event);
-    eventJournal.add(number);
-    return event;
+    return events.create(number, origin, chart, name, settings);
   }
 
-  /** Takes an event over to another version of its chart, which continues its own. */
-  public void setChart(EventState event, ChartVersion next) {
-    eventObjects -= event.objects().size();
-    event.setChart(next);
-    eventObjects += event.objects().size();
-  }
-
-  /** Forgets an event; tokens lose what they held in it. */
+  /** Purges an event, including its holds and orders. */
   public void forgetEvent(EventState event) {
-    removeEvent(event);
-    tokens.forgetEvent(event.number());
-    orders.forgetEvent(event.number(), event.group(), eventByNumber::containsKey);
-  }
-
-  /** Removes an event of which no token holds anything. */
-  void removeEvent(EventState event) {
-    unloadEvent(event);
-    eventJournal.add(event.number());
-  }
-
-  /** The same for an event that readers will find in its archive. */
-  void unloadEvent(EventState event) {
-    eventByNumber.remove(event.number());
-    leaveLists(event);
     events.remove(event);
-    eventObjects -= event.objects().size();
-    hash.remove(event.terms());
+    tokens.forgetEvent(event.number());
+    orders.forgetEvent(event.number(), event.group(), events::contains);
   }
 
   /** The state hash from scratch, for checks; equal to {@link #stateHash()}. */
@@ -367,16 +241,15 @@ public final class ShardState {
   }
 
   /**
-   * Holds everything that is counted or cached against what it is worked out from; walks over the
-   * whole state.
+   * Checks all counts and caches against their sources. Scans the whole state.
    *
-   * @throws InvariantBrokenException when something does not fit
+   * @throws InvariantBrokenException on a mismatch
    */
   public void verify() {
     new StateInvariants(this).run();
   }
 
-  /** Makes the incremental hash what the state has become, when an event broke halfway. */
+  /** Recomputes the state hash after a command failed halfway. */
   public void rehash() {
     hash.set(FullStateHash.of(this));
   }
@@ -386,7 +259,7 @@ public final class ShardState {
     return nextEvent;
   }
 
-  /** Takes the clocks and bounds of a snapshot, before anything is in the state. */
+  /** Restores a snapshot's clocks and settings into an empty state. */
   void restoreHead(ShardStateSnapshot image) {
     hash.remove(clockTerm() + boundsTerm());
     index = image.index();
@@ -404,11 +277,6 @@ public final class ShardState {
     hash.add(clockTermNow + boundsTerm());
   }
 
-  /** All events by number, deleted ones included. */
-  public List<EventState> events() {
-    return events;
-  }
-
   long clockTerm() {
     return StateHashTerms.clocks(index, position, logMillis, wallMillis);
   }
@@ -419,57 +287,12 @@ public final class ShardState {
         + StateHashTerms.receiptSeries(receiptSeries);
   }
 
-  /** The next number that no event has here or left with. */
+  /** The next number that belongs to no local or moved event. */
   private int nextFreeEvent() {
     int number = nextEvent;
     while (number <= lastEvent && (hasEvent(number) || groups.movedWith(number) != null)) {
       number++;
     }
     return number;
-  }
-
-  /** Brings an event back from its image, for a chart that is here. */
-  void restoreEvent(EventStateSnapshot image) {
-    loadEvent(image);
-    eventJournal.add(image.number());
-  }
-
-  /** The same for an event that readers already see. */
-  void loadEvent(EventStateSnapshot image) {
-    ChartVersion chart =
-        catalogue.chart(image.origin().workspace(), image.chart(), image.chartVersion());
-    if (chart == null) {
-      throw new InvariantBrokenException("events have their chart");
-    }
-    EventState event =
-        new EventState(
-            hash, orders, image.number(), image.origin(), chart, image.name(), image.settings());
-    image.restoreInto(event);
-    enter(event);
-  }
-
-  private void enter(EventState event) {
-    eventByNumber.put(event.number(), event);
-    int at = events.size();
-    while (at > 0 && events.get(at - 1).number() > event.number()) {
-      at--;
-    }
-    events.add(at, event);
-    eventObjects += event.objects().size();
-    enterLists(event);
-  }
-
-  private void enterLists(EventState event) {
-    if (!event.isDeleted()) {
-      eventByKey.put(event.key(), event);
-    }
-    saleTimes.add(event);
-    deletionTimes.add(event);
-  }
-
-  private void leaveLists(EventState event) {
-    eventByKey.remove(event.key(), event);
-    saleTimes.remove(event);
-    deletionTimes.remove(event);
   }
 }

@@ -1,5 +1,7 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.upload.ChartUploadSnapshot;
+import io.seatkeeper.core.upload.PlacementGroupUploadSnapshot;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.List;
 
@@ -50,7 +52,6 @@ public record ShardStateSnapshot(
     IdempotencyCacheSnapshot requests,
     List<Archive> archives) {
 
-  /** Copies a state. */
   public static ShardStateSnapshot of(ShardState state) {
     return new ShardStateSnapshot(
         state.index(),
@@ -70,7 +71,7 @@ public record ShardStateSnapshot(
         state.catalogue().charts(),
         state.catalogue().uploadImages(),
         state.placements().image(),
-        state.events().stream().map(EventStateSnapshot::of).toList(),
+        state.events().all().stream().map(EventStateSnapshot::of).toList(),
         state.orders().all(),
         state.groups().images(),
         state.groups().uploadImages(),
@@ -92,7 +93,7 @@ public record ShardStateSnapshot(
     charts.forEach(state.catalogue()::addChart);
     uploads.forEach(state.catalogue()::restoreUpload);
     state.placements().restore(placements);
-    events.forEach(state::loadEvent);
+    events.forEach(state.events()::load);
     orders.forEach(state.orders()::load);
     groups.forEach(state.moves()::restore);
     groupUploads.forEach(state.groups()::restoreUpload);

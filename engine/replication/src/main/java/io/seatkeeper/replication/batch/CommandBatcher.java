@@ -5,7 +5,6 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.LapsedException;
 import io.seatkeeper.replication.NodeConfig.Batching;
-import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardObserver;
@@ -18,17 +17,13 @@ import io.seatkeeper.replication.thread.Threads;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Turns requests into log entries: takes the queued requests, stamps the time and submits them as
@@ -37,22 +32,19 @@ import org.slf4j.LoggerFactory;
  * time it has applied an entry.
  */
 public final class CommandBatcher implements AutoCloseable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(CommandBatcher.class);
   private static final long LONGEST_NAP_NANOS = Duration.ofMillis(100).toNanos();
   private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private final String shard;
   private final Batching bounds;
   private final CommandQueue queue;
   private final BatchLinger linger;
   private final TimeSource time;
   private final LogClock clock;
   private final InternalCommands internalCommands;
-  private final EntryLog log;
   private final Consumer<Throwable> broken;
   private final ReplyDispatcher replyDispatcher;
   private final Thread thread;
-  private final Map<Long, Batch> inFlight = new ConcurrentHashMap<>();
+  private final InFlightBatches inFlight;
   private final AtomicBoolean idle = new AtomicBoolean();
 
   /** Held while an entry is made. */
@@ -70,15 +62,11 @@ public final class CommandBatcher implements AutoCloseable {
   private volatile ShardObserver observer = ShardObserver.NONE;
   private long nextCallId = 1;
 
-  /** Where entries go. */
   public interface EntryLog {
-    /** Hands an entry to the log; completes with what is known of its fate. */
     CompletableFuture<Fate> append(long callId, byte[] entry);
   }
 
-  /** What became of an entry. */
   public enum Fate {
-    /** It has been applied. */
     APPLIED,
     /** It never reached the log. */
     NOT_APPENDED,
@@ -87,9 +75,9 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Makes a batcher.
+   * Creates a batcher.
    *
-   * @param broken told when this can no longer work
+   * @param broken called on a fatal failure
    */
   public CommandBatcher(
       String shard,
@@ -99,16 +87,15 @@ public final class CommandBatcher implements AutoCloseable {
       InternalCommands internalCommands,
       EntryLog log,
       Consumer<Throwable> broken) {
-    this.shard = shard;
     this.bounds = bounds;
     this.queue = new CommandQueue(bounds);
     this.linger = new BatchLinger(queue::commands, time);
     this.time = time;
     this.clock = clock;
     this.internalCommands = internalCommands;
-    this.log = log;
     this.broken = broken;
     this.replyDispatcher = new ReplyDispatcher(shard, queue, time);
+    this.inFlight = new InFlightBatches(shard, log, replyDispatcher, this::wake);
     this.thread = Thread.ofPlatform().name(shard + "-batcher").daemon().unstarted(this::run);
   }
 
@@ -126,9 +113,10 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Puts a request in line.
+   * Queues a request.
    *
-   * @param home answers the caller and takes that at once; null for a thread of this
+   * @param home completes the future, and must accept tasks without blocking; null for the
+   *     batcher's reply thread
    */
   public CompletableFuture<Reply> submit(
       byte[] command, CommandTrace trace, CancellationCheck wanted, @Nullable Executor home) {
@@ -154,7 +142,7 @@ public final class CommandBatcher implements AutoCloseable {
     return caller;
   }
 
-  /** This node leads from now on, everything logged before is applied. */
+  /** Called once this node leads and has applied all earlier entries. */
   public void leads() {
     leadershipIsNew = true;
     leading = true;
@@ -162,15 +150,15 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * This node does not lead any more: what waits was not carried out and is for the next leader.
-   * What is in flight may still be applied.
+   * Called on loss of leadership. Queued commands are rejected, to be sent to the next leader.
+   * Entries in flight may still be applied.
    */
   public void follows() {
     leading = false;
     wake();
   }
 
-  /** The log answers nobody any more: those who wait are told so, and nobody else may. */
+  /** Fails all waiting requests and rejects new ones, because the log no longer responds. */
   public void abandon() {
     abandoned = true;
     accepting = false;
@@ -190,7 +178,9 @@ public final class CommandBatcher implements AutoCloseable {
     return leading;
   }
 
-  /** Whether it leads and its clock does not go on from what is applied yet. */
+  /**
+   * Whether this node has become leader, but its clock has not resumed from the applied state yet.
+   */
   public boolean isLeadershipNew() {
     return leadershipIsNew;
   }
@@ -200,7 +190,7 @@ public final class CommandBatcher implements AutoCloseable {
     clock.follow(others);
   }
 
-  /** Whether nothing waits and nothing is under way. */
+  /** Whether nothing is queued or in flight. */
   public boolean isIdle() {
     return inFlight.isEmpty() && queue.isEmpty();
   }
@@ -229,7 +219,7 @@ public final class CommandBatcher implements AutoCloseable {
     }
   }
 
-  /** The commands of an entry were applied: frees its place and has its callers answered. */
+  /** Frees the slot of an applied entry, and sends its replies. */
   public void applied(long callId, AppliedShard.Entry entry, CausalToken token) {
     Batch batch = inFlight.get(callId);
     long tookNanos = batch == null ? 0 : time.nanos() - batch.submittedNanos();
@@ -257,8 +247,8 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Submits what waits on the log's own thread: to wake this one for it would take longer than all
-   * the rest. False when there is nothing, or this thread is at it.
+   * Submits the next batch on the log's thread: waking the batcher's thread would cost more than
+   * the work itself. Returns false if there is none, or that thread holds the lock.
    */
   private boolean submitNext() {
     if (!running || !turn.tryLock()) {
@@ -299,7 +289,7 @@ public final class CommandBatcher implements AutoCloseable {
     }
   }
 
-  /** Does all that is to be done now; whether an entry was submitted. */
+  /** Does all work that is due; returns whether an entry was submitted. */
   private boolean takeTurn() {
     if (abandoned) {
       answerAll();
@@ -319,11 +309,11 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * Entries of an earlier leadership that are not applied by now will hardly be; one that was
-   * handed on just when the leadership came back may.
+   * Entries still in flight have an unknown outcome: most are lost, but one that was submitted just
+   * as leadership returned may be applied.
    */
   private void beginLeadership() {
-    giveUpOnFlying();
+    inFlight.failAndRemoveAll();
     internalCommands.beginLeadership();
     leadershipIsNew = false;
     firstLeadership.complete(null);
@@ -368,69 +358,28 @@ public final class CommandBatcher implements AutoCloseable {
 
   @SuppressWarnings("NonAtomicVolatileUpdate")
   private void submit(Batch batch) {
-    inFlight.put(batch.callId(), batch);
+    inFlight.add(batch);
     entriesSubmitted++;
     commandsSubmitted += batch.callers();
     observer.entrySubmitted(batch.callers());
     long logMillis = internalCommands.stamp(clock.logMillis());
-    var _ =
-        append(batch.callId(), batch.entry(logMillis, internalCommands.stampWall()))
-            .whenComplete(
-                (fate, failure) -> {
-                  if (fate != Fate.APPLIED) {
-                    inFlight.remove(batch.callId());
-                    wake();
-                    replyDispatcher.fail(
-                        batch,
-                        fate == Fate.NOT_APPENDED
-                            ? ReplyDispatcher.unavailable()
-                            : ReplyDispatcher.unknown());
-                  }
-                });
-  }
-
-  private CompletableFuture<Fate> append(long callId, byte[] entry) {
-    try {
-      return log.append(callId, entry);
-    } catch (RuntimeException e) {
-      LOGGER
-          .atWarn()
-          .addKeyValue("shard", shard)
-          .setCause(e)
-          .log("Could not submit entry {} to the log", callId);
-      return CompletableFuture.completedFuture(Fate.UNKNOWN);
-    }
+    inFlight.appendToLog(batch, batch.entry(logMillis, internalCommands.stampWall()));
   }
 
   private void giveUpOnLate(long now) {
     long oldest = now - Duration.ofMillis(bounds.answerMillis()).toNanos();
-    for (Batch batch : inFlight.values()) {
-      if (batch.submittedNanos() - oldest < 0) {
-        replyDispatcher.fail(
-            batch,
-            new OutcomeUnknownException(
-                "The log did not respond in time: the request may or may not have been executed."
-                    + " Retry with the same idempotency key."));
-      }
-    }
+    inFlight.failOlderThan(oldest);
     Waiting late;
     while ((late = queue.takeOlderThan(oldest)) != null) {
       replyDispatcher.refuse(late, queue.overloaded());
     }
   }
 
-  /** Answers those in line that nothing was done, and those in flight that nobody knows. */
+  /** Fails queued requests as not executed, and those in flight with an unknown outcome. */
   private void answerAll() {
     accepting = false;
     refuseQueued();
-    giveUpOnFlying();
-  }
-
-  private void giveUpOnFlying() {
-    for (Batch batch : List.copyOf(inFlight.values())) {
-      inFlight.remove(batch.callId());
-      replyDispatcher.fail(batch, ReplyDispatcher.unknown());
-    }
+    inFlight.failAndRemoveAll();
   }
 
   private void refuseQueued() {
@@ -459,14 +408,16 @@ public final class CommandBatcher implements AutoCloseable {
     }
   }
 
-  /** While the log is full nobody has to wake it for a request: an entry that is applied does. */
+  /**
+   * While the maximum number of entries is in flight, the next applied entry triggers the batch.
+   */
   private void wakeForRoom() {
     if (inFlight.size() < bounds.entriesInFlight() && !linger.takes()) {
       wake();
     }
   }
 
-  /** Takes no more requests, waits for those in flight, and answers everyone. */
+  /** Stops accepting requests, waits for those in flight, and completes all futures. */
   @Override
   public void close() {
     accepting = false;
@@ -478,12 +429,7 @@ public final class CommandBatcher implements AutoCloseable {
     running = false;
     LockSupport.unpark(thread);
     Threads.join(thread);
-    for (Batch batch : List.copyOf(inFlight.values())) {
-      replyDispatcher.fail(
-          batch,
-          new OutcomeUnknownException(
-              "The node shut down before the log responded. Retry with the same idempotency key."));
-    }
+    inFlight.failOnShutdown();
     replyDispatcher.close();
   }
 }

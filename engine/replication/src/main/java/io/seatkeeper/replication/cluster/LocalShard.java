@@ -5,7 +5,6 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
@@ -28,18 +27,17 @@ import io.seatkeeper.replication.archive.ShardArchives;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.LeaderForwarder;
+import io.seatkeeper.replication.batch.ShardTime;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.ShardStateMachine;
 import io.seatkeeper.replication.state.SnapshotScheduler;
 import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -50,10 +48,10 @@ import org.jspecify.annotations.Nullable;
  * This node's access to a shard. Requests go to the batcher if this node leads and to the leader
  * otherwise; reads go to the applied state.
  */
-public final class LocalShard implements Shard, ShardStateMachine.EntryFollower {
+public final class LocalShard implements Shard {
   private static final long EPOCH = 1;
 
-  /** A replica that lacks no more than this has caught up. */
+  /** The lag, in entries, up to which a replica counts as caught up. */
   public static final long LITTLE_BEHIND = 200;
 
   private final String group;
@@ -69,17 +67,14 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private final Supplier<ShardAuditLogs> audit;
   private final ShardArchives archives;
   private final NodeHealth health;
-  private final ListenerSet listeners = new ListenerSet();
   private final IndexWaiters waiters;
-  private final AtomicLong leaderChanges = new AtomicLong();
+  private final LogEventDispatcher events;
   private volatile boolean closed;
   private volatile @Nullable LatestIndex latest;
-  private volatile LongConsumer tellFollowers = _ -> {};
   private volatile BooleanSupplier onlyVoter = () -> false;
   private volatile boolean caughtUp;
-  private volatile long writtenIndex;
 
-  /** Says how far the log is acknowledged, by word of its leader. */
+  /** Supplies the read index, as confirmed by the leader. */
   interface LatestIndex {
     CompletableFuture<Long> confirmed();
   }
@@ -112,7 +107,9 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     this.audit = audit;
     this.health = health;
     this.waiters = new IndexWaiters(mostWaiters, Thread::startVirtualThread);
-    this.writtenIndex = Math.max(0, applied.index());
+    this.events =
+        new LogEventDispatcher(
+            audit, waiters, batcher, forwarder, time, this::tokenAt, Math.max(0, applied.index()));
     this.archives = archivesOf.apply(this);
   }
 
@@ -167,8 +164,8 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   /**
-   * The refusal of a request for what is taken, without an entry in the log. Only from the one node
-   * with a vote: elsewhere the state may be older than what another leader has acknowledged.
+   * Rejects a request for taken seats without a log entry. Only a sole voter may do so: elsewhere
+   * the state may be older than what another leader has acknowledged.
    */
   private @Nullable Reply whyTaken(Request request) {
     if (!applied.isOftenTaken() || !batcher.takesRequests() || !onlyVoter.getAsBoolean()) {
@@ -181,7 +178,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
             taken.index(), taken.logMillis(), taken.refusal(), false, tokenAt(taken.index()));
   }
 
-  /** What the leader lost with its office, the next one gets. */
+  /** Forwards a command that failed because this node lost leadership. */
   private CompletableFuture<Reply> again(
       LeaderForwarder others,
       byte[] command,
@@ -240,7 +237,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     return archives.damaged();
   }
 
-  /** The shard's archives on this node. */
   public ShardArchives archives() {
     return archives;
   }
@@ -283,7 +279,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public Subscription subscribe(ChangeListener listener) {
-    return listeners.add(listener);
+    return events.subscribe(listener);
   }
 
   @Override
@@ -291,11 +287,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     batcher.observe(observer);
     applied.observe(observer);
     snapshots.observe(observer);
-  }
-
-  /** How often somebody came to lead, as far as this node heard. */
-  long leaderChanges() {
-    return leaderChanges.get();
   }
 
   @Override
@@ -338,32 +329,9 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     return audit.get().deletedEvents(applied::changedIndex);
   }
 
-  @Override
-  public void committed(long ownCallId) {
-    batcher.committed(ownCallId);
-  }
-
-  @Override
-  public void applied(AppliedShard.Entry entry, @Nullable Long ownCallId) {
-    boolean tick = isTick(entry);
-    if (!tick) {
-      writtenIndex = entry.index();
-    }
-    entry.deleted().forEach(audit.get()::keep);
-    audit.get().append(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
-    listeners.onEntry(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
-    waiters.reached(entry.index());
-    if (ownCallId != null) {
-      batcher.applied(ownCallId, entry, tokenAt(entry.index()));
-      if (batcher.isIdle() && !tick) {
-        tellFollowers.accept(entry.index());
-      }
-    }
-  }
-
   /** The latest applied entry other than a tick, of which followers hear late. */
   public CausalToken lastWrite() {
-    return tokenAt(writtenIndex);
+    return tokenAt(events.writtenIndex());
   }
 
   @Override
@@ -371,23 +339,16 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     return caughtUp || isReady();
   }
 
-  /** The whole state was replaced as of an index. */
-  void replaced(long index) {
-    writtenIndex = index;
-    listeners.onReplaced(index);
-    waiters.reached(index);
-  }
-
   /**
-   * Ties the shard to its log.
+   * Connects the shard to its log.
    *
-   * @param source says how far the log is acknowledged; null where this node is alone for good
-   * @param teller tells followers that the entry at an index is committed
+   * @param source null for a standalone node
+   * @param teller notifies followers that an index is committed
    * @param alone whether this node has the log's only vote
    */
   void join(@Nullable LatestIndex source, LongConsumer teller, BooleanSupplier alone) {
     this.latest = source;
-    this.tellFollowers = teller;
+    events.setCommitNotifier(teller);
     this.onlyVoter = alone;
   }
 
@@ -396,7 +357,10 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     time.estimate(logMillis);
   }
 
-  /** How the shard's time goes on here. */
+  LogEventDispatcher events() {
+    return events;
+  }
+
   ShardTime time() {
     return time;
   }
@@ -408,8 +372,9 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   /**
-   * It leads, or follows a leader and lacks little. After a start it must have lacked nothing once:
-   * a log may be as short as what is little, and its first entries say who may ask.
+   * Whether it leads, or follows a leader with little lag. After a start the lag must have been
+   * zero once: the whole log may be shorter than the tolerance, and its first entries hold the API
+   * keys.
    */
   private boolean isReady() {
     if (closed || health.isBroken()) {
@@ -431,36 +396,6 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
       caughtUp = true;
     }
     return caughtUp && lacking <= LITTLE_BEHIND;
-  }
-
-  private static boolean isTick(AppliedShard.Entry entry) {
-    return entry.applied().stream().allMatch(applied -> applied.outcome() instanceof Ticked);
-  }
-
-  @Override
-  public void leaderChanged(boolean known) {
-    if (known) {
-      leaderChanges.incrementAndGet();
-    }
-    if (forwarder != null) {
-      forwarder.wake();
-    }
-  }
-
-  @Override
-  public void passed(long index) {
-    waiters.reached(index);
-  }
-
-  @Override
-  public void leads() {
-    batcher.leads();
-  }
-
-  @Override
-  public void follows() {
-    time.follows();
-    batcher.follows();
   }
 
   void close() {

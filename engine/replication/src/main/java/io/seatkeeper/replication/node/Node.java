@@ -40,16 +40,12 @@ import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.Scheduler;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
@@ -69,18 +65,11 @@ public final class Node implements AutoCloseable {
   private final @Nullable PeerTls tls;
   private final @Nullable ClusterParticipant participant;
   private final ReplicationStatusReader statusReader;
-  private final ShardLoader loader;
-  private final ElectionEligibility electionEligibility;
-  private final @Nullable EarlyElection election;
-  private final ProgressWatchdog progress;
   private final @Nullable PlacementController placement;
   private final WorkerPool workers;
   private final @Nullable Stop lastStop;
   private final PersonalDataLog people;
-  private final DurableMarkerTask marker;
-  private final AtomicBoolean closed = new AtomicBoolean();
-  private boolean markerStarted;
-  private boolean orderly;
+  private final NodeLifecycle lifecycle;
 
   private Node(
       NodeConfig config,
@@ -139,17 +128,17 @@ public final class Node implements AutoCloseable {
       this.workers = new PeerWorkerPool(admin, replicas, peers, service, config.time());
       expansion = new ShardExpansion(identity, logs.catalogue(), admin, service, config.time());
     }
-    this.loader = new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
+    ShardLoader loader = new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
     new NodeRpcHandler(directory, health, config.time()).answerAt(service);
     this.statusReader =
         new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
-    this.electionEligibility = new ElectionEligibility(logs::members, config.scheduler());
-    this.election =
+    ElectionEligibility electionEligibility = new ElectionEligibility(logs::members, config.scheduler());
+    EarlyElection election =
         cluster == null || peers == null
             ? null
             : new EarlyElection(peers, service, cluster.electionTimeoutMillis());
     BooleanSupplier member = participant == null ? () -> true : participant::isMember;
-    this.progress = new ProgressWatchdog(replicas, member, config.patience(), health);
+    ProgressWatchdog progress = new ProgressWatchdog(replicas, member, config.patience(), health);
     this.people =
         new PersonalDataLog(
             logs.named(NodeIdentity.PEOPLE),
@@ -159,7 +148,23 @@ public final class Node implements AutoCloseable {
             config.scheduler(),
             health);
     List<DurableMarkerTask.Promise> promises = List.of(logs::promise, ages::keep);
-    this.marker = new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
+    DurableMarkerTask marker = new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
+    this.lifecycle =
+        new NodeLifecycle(
+            config,
+            health,
+            directory,
+            logs,
+            raft,
+            tls,
+            participant,
+            loader,
+            electionEligibility,
+            election,
+            progress,
+            placement,
+            people,
+            marker);
   }
 
   /**
@@ -176,7 +181,7 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * The same, and somebody is told of commands that other nodes send.
+   * Opens a node that continues the traces of forwarded commands.
    *
    * @throws NodeStartException when the directory cannot be opened as it is
    */
@@ -224,63 +229,13 @@ public final class Node implements AutoCloseable {
       try (SupersededClusterCheck clusterCheck =
           SupersededClusterCheck.lookFor(config, directory.identity())) {
         node = new Node(config, health, directory, states, steps, lastStop, traces);
-        node.start(clusterCheck);
+        node.lifecycle.start(clusterCheck);
       }
       return node;
     } catch (IOException | RuntimeException e) {
       abandon(node, directory, health, lastStop);
       throw StartFailure.of(config, e);
     }
-  }
-
-  private void start(SupersededClusterCheck clusterCheck) throws IOException {
-    logs.onEvery(Replica::start);
-    raft.start();
-    progress.start();
-    if (participant == null) {
-      gate().awaitLeadership();
-    } else {
-      startAsMember(participant, clusterCheck);
-    }
-    if (!markerStarted) {
-      startMarker();
-    }
-    health.recordsWith(directory.stop()::write);
-    health.opened();
-    people.start();
-    loader.start();
-    cluster().ifPresent(ClusterParticipant::opened);
-    placement().ifPresent(PlacementController::start);
-    LOGGER.info(
-        "Node {} is open at log index {}",
-        directory.identity().node(),
-        logs.catalogue().applied().index());
-  }
-
-  private StartupGate gate() {
-    return new StartupGate(logs, loader, health, config.time());
-  }
-
-  private void startMarker() {
-    marker.start();
-    markerStarted = true;
-  }
-
-  private void startAsMember(ClusterParticipant cluster, SupersededClusterCheck clusterCheck)
-      throws IOException {
-    if (directory.identity().founder() && !directory.isFormed()) {
-      // Until its logs have their first entries, it begins anew at its next start. Nobody is taken
-      // in before.
-      gate().awaitLeadership();
-    }
-    // From here on it may be asked to vote, and must remember that it was.
-    startMarker();
-    electionEligibility.start();
-    Optional.ofNullable(election).ifPresent(it -> logs.onEvery(log -> it.watch(log.member())));
-    cluster.start();
-    Duration timeout =
-        Duration.ofMillis(Objects.requireNonNull(config.cluster()).electionTimeoutMillis());
-    gate().awaitMembership(cluster, clusterCheck, timeout);
   }
 
   private static void abandon(
@@ -294,7 +249,7 @@ public final class Node implements AutoCloseable {
       if (node == null) {
         directory.close();
       } else {
-        node.release();
+        node.lifecycle.release();
       }
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Could not clean up after a failed start", e);
@@ -306,17 +261,15 @@ public final class Node implements AutoCloseable {
     return logs.catalogue().shard();
   }
 
-  /** A shard by its name. */
   public Shard shard(String name) {
     return replica(name).shard();
   }
 
-  /** What the node keeps about people. */
   public PersonalDataLog people() {
     return people;
   }
 
-  /** Every log of the node that sells, the catalogue's first. */
+  /** Every sales log of the node, the catalogue's first. */
   public List<Shard> shards() {
     return router().shards();
   }
@@ -326,12 +279,11 @@ public final class Node implements AutoCloseable {
     return config.scheduler();
   }
 
-  /** Whose node it is. */
   public NodeIdentity identity() {
     return directory.identity();
   }
 
-  /** The node's part in its cluster; empty for a node that is alone for good. */
+  /** The node's part in its cluster; empty for a standalone node. */
   public Optional<ClusterParticipant> cluster() {
     return Optional.ofNullable(participant);
   }
@@ -346,59 +298,52 @@ public final class Node implements AutoCloseable {
     return workers;
   }
 
-  /** Until when the node's certificate is valid; empty where nodes speak plain text. */
+  /** The expiry of the node's certificate; empty without TLS. */
   public Optional<Instant> certificateNotAfter() {
     return Optional.ofNullable(tls).map(PeerTls::notAfter);
   }
 
-  /** Why the node ends; empty while it vouches for itself. */
+  /** The fatal failure; empty while the node is healthy. */
   public Optional<Stop> stop() {
     return health.stop();
   }
 
-  /**
-   * How the last process on this data directory ended; empty for the first, and if nobody knows.
-   */
+  /** The reason why the previous process on this directory ended; empty if unknown or none. */
   public Optional<Stop> lastStop() {
     return Optional.ofNullable(lastStop);
   }
 
-  /** When the first of the certificates expires that the node uses, authorities included. */
+  /** The earliest expiry among the certificates in use, including the CAs'. */
   public Optional<Instant> firstCertificateExpiry() {
     return Optional.ofNullable(tls).map(PeerTls::firstExpiry);
   }
 
-  /** How the node stands in the replication of each log. */
   public List<ShardReplicationStatus> standings() {
     return statusReader.all();
   }
 
-  /** Who votes in each log, whom it misses, and whether this node should have a vote. */
   public List<QuorumStatus> votes() {
     return participant == null ? logs.votesAlone() : participant.votes();
   }
 
-  /** What the Raft library measures of each log, a fixed choice of it. */
   public List<RaftMetric> raftMeters() {
     return logs.meters().read();
   }
 
-  /** When a backup was finished last that this node was told of, by its clock; 0 for never. */
+  /** The time of the last backup reported to this node, by its clock; 0 for never. */
   public long backupWallMillis() {
     return directory.backupNote().finishedWallMillis();
   }
 
-  /** Whether a full backup of the cluster is in progress. */
   public boolean isBackingUp() {
     return directory.backupNote().isRunning(config.time().millis());
   }
 
-  /** Notes that a backup was finished now. */
   public void backedUp() throws IOException {
     directory.backupNote().finished(config.time().millis());
   }
 
-  /** A node's part in a log, for tests that break it. */
+  /** For tests that inject faults. */
   public RaftGroupMember member(String group) {
     return replica(group).member();
   }
@@ -412,12 +357,11 @@ public final class Node implements AutoCloseable {
     return logs.named(group);
   }
 
-  /** How the logs are on this node; one that is not open is left out. */
+  /** The status of each open log. */
   public List<ReplicaStatus> replicas() {
     return logs.statuses();
   }
 
-  /** Finds shards. */
   public ShardRouter router() {
     return logs.router();
   }
@@ -428,70 +372,14 @@ public final class Node implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (!closed.compareAndSet(false, true)) {
-      return;
-    }
-    loader.close();
-    if (participant != null && !health.isBroken()) {
-      participant.handOverAll();
-    }
-    health.closing();
-    people.close();
-    logs.all().forEach(Replica::drain);
-    try {
-      if (!health.isBroken()) {
-        logs.all().forEach(Replica::writeSnapshot);
-      }
-      if (markerStarted && !health.isBroken()) {
-        marker.renew();
-      }
-      orderly = !health.isBroken();
-      release();
-    } catch (IOException e) {
-      health.breaks(
-          StopReason.DISK,
-          "The data directory "
-              + config.dataDirectory()
-              + " could not be closed cleanly: "
-              + NodeHealth.rootMessage(e)
-              + ". Everything acknowledged is in the log; check the disk, then restart.",
-          e);
-    }
+    lifecycle.close();
   }
 
-  /** Tells everyone who waits here to ask elsewhere, and lets another node lead. */
+  /** Fails all waiting requests so that they are retried elsewhere, and lets another node lead. */
   private void abandonCallers() {
     logs.all().forEach(replica -> replica.batcher().abandon());
     if (participant != null) {
       raft.closeElsewhere();
-    }
-  }
-
-  private void release() throws IOException {
-    closed.set(true);
-    placement().ifPresent(PlacementController::close);
-    if (participant != null) {
-      participant.close();
-    }
-    people.close();
-    progress.close();
-    electionEligibility.close();
-    Optional.ofNullable(election).ifPresent(EarlyElection::close);
-    logs.all().forEach(Replica::stop);
-    if (markerStarted) {
-      marker.close();
-    }
-    try {
-      raft.close();
-    } finally {
-      logs.all().forEach(Replica::closeFiles);
-      if (tls != null) {
-        tls.close();
-      }
-      if (orderly && !health.isBroken()) {
-        directory.stop().write(new Stop(StopReason.ORDERLY, ""));
-      }
-      directory.close();
     }
   }
 }

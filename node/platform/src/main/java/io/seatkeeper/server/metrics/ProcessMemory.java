@@ -15,11 +15,10 @@ final class ProcessMemory {
 
   private ProcessMemory() {}
 
-  /** Shows the resident memory, where it is known. */
   static void bindTo(MeterRegistry registry) {
     if (Files.isReadable(STATUS)) {
       Gauge.builder("process.resident.memory", ProcessMemory::residentBytes)
-          .description("Memory of the machine that this process has")
+          .description("Resident memory of this process")
           .baseUnit("bytes")
           .register(registry);
     }

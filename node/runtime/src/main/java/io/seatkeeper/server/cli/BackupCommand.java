@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 final class BackupCommand extends AdminCommand.Order {
   private static final String ROUTE = "/v1/cluster/backup";
 
-  /** A snapshot is written meanwhile. */
+  /** Allows time for writing a snapshot. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @Option(
@@ -56,7 +56,6 @@ final class BackupCommand extends AdminCommand.Order {
               + " $TMPDIR.")
   private @Nullable List<String> recipients;
 
-  /** Makes the copy. */
   @FunctionalInterface
   private interface Copy {
     BackupManifest make(Path target) throws IOException, InterruptedException;
@@ -84,7 +83,7 @@ final class BackupCommand extends AdminCommand.Order {
     System.out.println(
         status.folder()
             + (until == null
-                ? " has nothing yet."
+                ? " contains no backup yet."
                 : " has everything up to "
                     + TimestampArgument.show(Instant.parse(until), ZoneId.systemDefault())
                     + "."));
@@ -106,7 +105,7 @@ final class BackupCommand extends AdminCommand.Order {
       return ExitCode.WELL;
     } catch (IOException e) {
       throw new CommandException(
-          ExitCode.NOT_VERIFIED, "The backup was not finished: " + e.getMessage(), e);
+          ExitCode.NOT_VERIFIED, "The backup did not complete: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException(ExitCode.NOT_VERIFIED, "The backup was interrupted.", e);
@@ -143,7 +142,7 @@ final class BackupCommand extends AdminCommand.Order {
     }
   }
 
-  /** The node writes the snapshots and notes the end; the files are copied here. */
+  /** The node writes the snapshots and records completion; this process copies the files. */
   private static BackupManifest copyAlone(Path data, Path target)
       throws IOException, InterruptedException {
     LocalNodeClient node = LocalNodeClient.on(data);

@@ -41,6 +41,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.simulation.placement.ShardPlacementRules;
 import io.seatkeeper.simulation.rule.ArchiveOracle;
 import io.seatkeeper.simulation.rule.CacheEvictionRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
@@ -57,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
  * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link
  * WaitingRoomRules} with {@link QueueDrawRules}, {@link OrderRules}, {@link TicketRules}, {@link
- * WaitingListRules}, {@link TokenRules}, {@link ShardPlacementRules}, {@link ArchiveRules} and
+ * WaitingListRules} with {@link WaitingListOfferRules}, {@link TokenRules}, {@link ShardPlacementRules}, {@link ArchiveRules} and
  * {@link CacheEvictionRules}. A rule first validates everything, in the order of the engine's
  * rejections, and changes state only below the blank line.
  */
@@ -73,11 +74,12 @@ public final class NaiveShard extends NaiveView {
   private final BookingRules bookingRules = new BookingRules(this, saleRules);
   private final ReleaseRules releaseRules = new ReleaseRules(this);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
-  private final WaitingListRules listRules = new WaitingListRules(this, releaseRules);
+  private final WaitingListOfferRules offerRules = new WaitingListOfferRules(this, releaseRules);
+  private final WaitingListRules listRules = new WaitingListRules(this, offerRules);
   final TicketRules ticketRules =
-      new TicketRules(this, releaseRules, listRules, orderRules.correctionRules);
+      new TicketRules(this, releaseRules, offerRules, orderRules.correctionRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
-  private final ShardPlacementRules placementRules = new ShardPlacementRules(this);
+  private final ShardPlacementRules placementRules = new ShardPlacementRules(this::aboutToChange);
   final ArchiveRules archiveRules = new ArchiveRules(this);
   ArchiveOracle oracle = ArchiveOracle.PLACEHOLDERS;
   int firstEvent = 1;
@@ -85,7 +87,7 @@ public final class NaiveShard extends NaiveView {
   int eventsEver;
   int receiptSeries;
 
-  /** What the current request made true so far. */
+  /** The current request's changes so far. */
   private List<Change> changes = new ArrayList<>();
 
   private List<Change> followUps = new ArrayList<>();
@@ -95,10 +97,10 @@ public final class NaiveShard extends NaiveView {
 
   private boolean changing;
 
-  /** Whose key asked for what changes now. */
+  /** The name of the API key behind the current changes. */
   String by = "";
 
-  /** Sets who knows hashes and files. The engine must then apply each request before the model. */
+  /** Once it is set, the engine must apply each request before the model. */
   public void consult(ArchiveOracle archiveOracle) {
     oracle = archiveOracle;
   }
@@ -158,7 +160,7 @@ public final class NaiveShard extends NaiveView {
     for (NaiveEvent event : causes.isEmpty() ? List.<NaiveEvent>of() : events.values()) {
       List<Change> its = causes.stream().filter(change -> change.event() == event.number).toList();
       ticketRules.followUp(event, its);
-      listRules.followUp(event, its);
+      offerRules.followUp(event, its);
     }
     followUps.addAll(changes.subList(from + causes.size(), changes.size()));
   }
@@ -203,8 +205,8 @@ public final class NaiveShard extends NaiveView {
   }
 
   /**
-   * Every rule of the command is kept, and it is going to change something: the last point at which
-   * it can be refused, because its answer could not be remembered.
+   * Called after validation and before the first change. Rejects the command if its response could
+   * not be cached.
    */
   void aboutToChange() {
     ModelRejection.when(
@@ -212,7 +214,7 @@ public final class NaiveShard extends NaiveView {
     changing = true;
   }
 
-  /** Behaviour never goes back; a version that the model does not know is the end of a trial. */
+  /** The version never decreases; one that the model does not know ends the run. */
   private Outcome switchBehaviour(SwitchBehaviour command) {
     ModelRejection.when(
         command.version() < behaviourVersion, Rejection.MALFORMED_COMMAND, "version");
@@ -290,14 +292,13 @@ public final class NaiveShard extends NaiveView {
     return event;
   }
 
-  /** The same for a command that a deleted event does not take. */
+  /** Rejects a deleted event as unknown. */
   NaiveEvent livingToChange(int number) {
     NaiveEvent event = toChange(number);
     ModelRejection.when(event.deleted(), Rejection.EVENT_UNKNOWN, number);
     return event;
   }
 
-  /** Whether a reference is that of an order that was opened in an event's group. */
   boolean isOrder(NaiveEvent event, String reference) {
     String group = event.group();
     for (OrderView order : orders) {

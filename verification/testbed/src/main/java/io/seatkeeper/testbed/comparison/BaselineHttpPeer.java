@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -33,16 +32,12 @@ public final class BaselineHttpPeer extends VerticleBase {
   }
 
   /**
-   * Starts a program that {@link #serve serves}, in a process of its own on the nodes' Java.
-   *
-   * @param port its first argument
-   * @param more its other arguments
-   * @throws IOException when it does not start
+   * Starts a main class that calls {@link #serve}, on the nodes' Java. Its arguments are the port
+   * and the paths.
    */
   public static AttachedProcess startProcess(Class<?> program, int port, Path log, Path... more)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(NodeProcess.javaCommand());
-    command.set(command.size() - 1, program.getName());
+    List<String> command = NodeLauncher.javaCommand(program);
     command.add(String.valueOf(port));
     for (Path each : more) {
       command.add(each.toString());
@@ -52,7 +47,6 @@ public final class BaselineHttpPeer extends VerticleBase {
     return server;
   }
 
-  /** Where such a program listens. */
   public static InetSocketAddress addressOf(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
+import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,10 +19,10 @@ public final class ComparisonBench {
   private static final long FIRST_NUMBER = 1;
   private static final long ROUND_SECONDS = 6;
 
-  /** How much of a core the compilers of a system that is warm may take. */
+  /** The share of a core that a warm system's JIT compilers may take. */
   private static final long CALM_PERCENT = 10;
 
-  /** How many times the wanted warming may last, while a system compiles. */
+  /** The factor by which the warm-up may be extended while a system compiles. */
   private static final long LONGEST_WARM = 10;
 
   private final Options options;
@@ -29,17 +30,15 @@ public final class ComparisonBench {
   private long nextNumber = FIRST_NUMBER;
 
   /**
-   * What to measure.
+   * The benchmark's options.
    *
-   * @param clients how many at once; each number is a measurement of its own
-   * @param seconds how long a window lasts
-   * @param windows of each system, for each work and number of clients
-   * @param warmSeconds how long each system works before at least, all kinds of work together
-   * @param onSchedule whether each system is also measured at half of what it did at most, with
-   *     requests that come whatever it does
-   * @param askLeader whether clients ask only the node that leads
-   * @param earlier what {@link BenchmarkedSystemKind#EARLIER} and {@link
-   *     BenchmarkedSystemKind#EARLIER3} run
+   * @param clients concurrency levels, each measured separately
+   * @param seconds the duration of a window
+   * @param windows per system, workload and concurrency level
+   * @param warmSeconds the minimum warm-up per system, over all workloads
+   * @param onSchedule whether to also measure in an open loop, at half the peak rate
+   * @param askLeader whether clients send requests only to the leader
+   * @param earlier the other build to compare with
    */
   public record Options(
       List<BenchWorkload> works,
@@ -58,28 +57,17 @@ public final class ComparisonBench {
     }
   }
 
-  /**
-   * A measurement.
-   *
-   * @param progress is told what happens, a line each
-   */
   public ComparisonBench(Options options, Consumer<String> progress) {
     this.options = options;
     this.progress = progress;
   }
 
-  /**
-   * Starts the systems and measures them.
-   *
-   * @param cleanup gets what must be ended
-   * @throws IOException when a system does not start, or does something else than it is asked for
-   */
   public ComparisonReport measure(ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     List<BenchmarkedSystem> peers = new ArrayList<>();
     for (BenchmarkedSystemKind kind : options.systems()) {
       progress.accept("Starting " + kind + " ...");
-      peers.add(cleanup.add(start(kind)));
+      peers.add(start(kind, cleanup));
     }
     int most = options.clients().stream().mapToInt(Integer::intValue).max().orElseThrow();
     if (options.warmSeconds() > 0) {
@@ -115,15 +103,12 @@ public final class ComparisonBench {
     long seconds = 0;
     long compilingPercent;
     do {
-      ThreadStatistics before = new ThreadStatistics(benchmarkedSystem.processes());
-      long beforeNanos = System.nanoTime();
+      CpuMeter meter = new CpuMeter(benchmarkedSystem.processes());
       for (BenchWorkload workload : options.works()) {
         run(benchmarkedSystem, workload, clients, eachSeconds, 0);
         seconds += eachSeconds;
       }
-      long compilingNanos =
-          new ThreadStatistics(benchmarkedSystem.processes()).compilingSince(before).toNanos();
-      compilingPercent = 100 * compilingNanos / (System.nanoTime() - beforeNanos);
+      compilingPercent = (long) (100 * meter.compilingShare());
     } while (seconds < options.warmSeconds()
         || (compilingPercent > CALM_PERCENT && seconds < LONGEST_WARM * options.warmSeconds()));
     if (compilingPercent > CALM_PERCENT) {
@@ -170,18 +155,18 @@ public final class ComparisonBench {
     }
   }
 
-  private BenchmarkedSystem start(BenchmarkedSystemKind kind)
+  private BenchmarkedSystem start(BenchmarkedSystemKind kind, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     return switch (kind) {
-      case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0);
-      case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2);
-      case REDIS -> RedisServer.start(FreePort.any());
-      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false);
+      case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0, cleanup);
+      case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2, cleanup);
+      case REDIS -> RedisServer.start(FreePort.any(), cleanup);
+      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false, cleanup);
       case SEATKEEPER3 ->
-          BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, options.askLeader());
-      case BARE -> BaselineHttpServer.startProcess(FreePort.any());
-      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false);
-      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader());
+          BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, options.askLeader(), cleanup);
+      case BARE -> BaselineHttpServer.startProcess(FreePort.any(), cleanup);
+      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false, cleanup);
+      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader(), cleanup);
     };
   }
 }

@@ -1,5 +1,8 @@
 package io.seatkeeper.testbed.comparison;
 
+import io.seatkeeper.testbed.harness.ProcessorTime;
+import io.seatkeeper.testbed.harness.ThreadStatistics;
+
 /**
  * The cost of one log entry and its requests, summed over all nodes. All values are 0 for a system
  * that does not count entries.
@@ -26,7 +29,7 @@ record LogEntryCost(double millis, double requests, double switches) {
     }
 
     /**
-     * @param serverMicros processor time of one request meanwhile
+     * @param serverMicros CPU time of one request meanwhile
      */
     LogEntryCost read(double serverMicros) throws InterruptedException {
       double millis = time.sinceBegin().toNanos() / 1e6;

@@ -2,13 +2,14 @@ package io.seatkeeper.testbed.comparison;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.seatkeeper.testbed.load.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** The Redis protocol, with the scripts of a shop that stores its seats in Redis. */
-final class RedisBenchProtocol implements BenchProtocol {
-  /** A key a seat, which ends by itself with the hold. */
+final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
+  /** One key per seat, which expires with the hold. */
   static final String HOLD =
       "if redis.call('EXISTS', KEYS[1], KEYS[2]) > 0 then return 0 end "
           + "redis.call('SET', KEYS[1], ARGV[1], 'PX', 900000) "
@@ -88,7 +89,6 @@ final class RedisBenchProtocol implements BenchProtocol {
     return buffer.flip();
   }
 
-  /** Writes a command as Redis reads it. */
   static void write(ByteBuffer to, String command, String first, String... others) {
     StringBuilder text = new StringBuilder(256);
     text.append('*').append(2 + others.length).append("\r\n");
@@ -147,5 +147,10 @@ final class RedisBenchProtocol implements BenchProtocol {
       throw new IOException("Redis has no seats left: " + text().strip());
     }
     benchClient.take(Integer.parseInt(seats[0]), Integer.parseInt(seats[1]));
+  }
+
+  @Override
+  public ResponseParser parser() {
+    return this;
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.seatkeeper.testbed.load.PaddedNumber;
 import io.seatkeeper.testbed.load.RawHttpResponse;
+import io.seatkeeper.testbed.load.ResponseParser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -50,7 +51,7 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   private final Map<BenchVenueLayout, byte[]> releases = new EnumMap<>(BenchVenueLayout.class);
   private long requests;
 
-  /** What clients say to nodes at an address, with a test workspace's secret key. */
+  /** The key must be a test workspace's secret key. */
   SeatkeeperBenchProtocol(InetSocketAddress to, String secretKey) {
     byte[] name = new byte[6];
     new SecureRandom().nextBytes(name);
@@ -130,7 +131,6 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
     return Objects.requireNonNull(requested.get(layout));
   }
 
-  /** Writes all up to the body. */
   private void begin(byte[] request, int bodyLength) {
     buffer.clear().put(request);
     PaddedNumber.write(buffer, requests++, NUMBER_DIGITS);
@@ -140,18 +140,8 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public ByteBuffer startWith(byte[] begun) {
-    return answer.startWith(begun);
-  }
-
-  @Override
-  public byte[] soFar() {
-    return answer.soFar();
-  }
-
-  @Override
-  public boolean complete() throws IOException {
-    return answer.complete();
+  public ResponseParser parser() {
+    return answer;
   }
 
   @Override

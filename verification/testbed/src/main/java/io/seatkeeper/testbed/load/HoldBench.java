@@ -4,9 +4,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,14 +31,11 @@ public final class HoldBench {
   private long endNanos;
 
   /**
-   * What to measure.
+   * The benchmark's options.
    *
-   * @param urls the nodes, {@code http://host:port} each
-   * @param event the event's key; two free seats a connection are needed
-   * @param secretKey a test workspace's secret key
-   * @param connections how many hold and release at once
-   * @param warmSeconds what is done in these first seconds does not count
-   * @param seconds how long is measured after that
+   * @param event needs two free seats per connection
+   * @param secretKey of a test workspace
+   * @param seconds the measured time after the warm-up
    */
   public record Options(
       List<URI> urls,
@@ -51,10 +46,8 @@ public final class HoldBench {
       long seconds) {}
 
   /**
-   * What was measured: acknowledged requests, half of them holds, half releases.
-   *
-   * @param perSecond requests
-   * @param p50Millis from the request's first byte to the answer's last
+   * Acknowledged requests, half of them holds and half releases. Latency runs from the request's
+   * first byte to the response's last.
    */
   public record Figures(
       long requests, double perSecond, double p50Millis, double p99Millis, double p999Millis) {}
@@ -62,16 +55,9 @@ public final class HoldBench {
   private HoldBench(Options options) {
     this.options = options;
     this.event = "/v1/events/" + options.event();
-    byte[] name = new byte[6];
-    new SecureRandom().nextBytes(name);
-    this.run = HexFormat.of().formatHex(name);
+    this.run = LoadHttpRequest.randomHex(6);
   }
 
-  /**
-   * Measures.
-   *
-   * @throws OnSaleException when the node cannot be reached or refuses anything
-   */
   public static Figures measure(Options options) throws OnSaleException, InterruptedException {
     return new HoldBench(options).measure();
   }
@@ -121,11 +107,7 @@ public final class HoldBench {
         ChartResponseParser.read(body(pool, LoadHttpRequest.get(event + "/chart")));
     SeatMapSnapshot map =
         SeatMapSnapshot.parse(venue, body(pool, LoadHttpRequest.get(event + "/objects")));
-    List<String> seats = new ArrayList<>();
-    for (int rank = 0; rank < map.freeObjects(); rank++) {
-      seats.add(venue.label(map.freeObject(rank)));
-    }
-    return seats;
+    return map.freeLabels(venue);
   }
 
   private static String body(ConnectionPool pool, LoadHttpRequest request)

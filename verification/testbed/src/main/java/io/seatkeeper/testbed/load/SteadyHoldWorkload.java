@@ -4,9 +4,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -40,12 +38,10 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   private volatile boolean closing;
 
   /**
-   * What to do.
+   * The workload's options.
    *
-   * @param urls the nodes
-   * @param event the event's key; two free seats a client are needed
-   * @param clients how many
-   * @param pauseMillis how long each client rests between a release and the next hold
+   * @param event needs two free seats per client
+   * @param pauseMillis between a release and the next hold
    */
   public record Options(
       List<URI> urls, String event, String secretKey, int clients, long pauseMillis) {
@@ -59,9 +55,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
     this.pool = new ConnectionPool(options.urls(), options.secretKey(), options.clients());
     this.caller = new RetryingCaller(pool, EAGER, new LoadStatistics());
     this.lastStartNanos = new long[options.clients()];
-    byte[] name = new byte[6];
-    new SecureRandom().nextBytes(name);
-    this.run = HexFormat.of().formatHex(name);
+    this.run = LoadHttpRequest.randomHex(6);
     this.lastAckNanos = System.nanoTime();
   }
 
@@ -108,11 +102,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
     String path = "/v1/events/" + options.event();
     ClientVenueModel venue = ChartResponseParser.read(get(path + "/chart"));
     SeatMapSnapshot map = SeatMapSnapshot.parse(venue, get(path + "/objects"));
-    List<String> seats = new ArrayList<>();
-    for (int rank = 0; rank < map.freeObjects(); rank++) {
-      seats.add(venue.label(map.freeObject(rank)));
-    }
-    return seats;
+    return map.freeLabels(venue);
   }
 
   private String get(String path) throws IOException, InterruptedException {
@@ -133,7 +123,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   /**
    * Waits until every client has a hold acknowledged that it asked for after now.
    *
-   * @throws OnSaleException when that takes longer, or a client was refused
+   * @throws OnSaleException when that takes longer, or a client was rejected
    */
   public void awaitEveryClient(long millis) throws OnSaleException, InterruptedException {
     long nowNanos = System.nanoTime();

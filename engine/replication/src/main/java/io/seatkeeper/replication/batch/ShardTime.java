@@ -1,6 +1,5 @@
-package io.seatkeeper.replication.cluster;
+package io.seatkeeper.replication.batch;
 
-import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.time.PeerLivenessWindow;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A shard's elapsed time on this node: from its own clock if it leads, otherwise as reported by the
  * leader.
  */
-final class ShardTime {
+public final class ShardTime {
   private final LogClock clock;
   private final AppliedShard applied;
   private final CommandBatcher batcher;
@@ -20,32 +19,31 @@ final class ShardTime {
   private volatile PeerLivenessWindow fresh = PeerLivenessWindow.EXPIRED;
   private volatile @Nullable Heard led;
 
-  /** What a leader said between two moments of this process' monotonic clock. */
+  /** A leader's report, with the request and response times on this process's monotonic clock. */
   private record Heard(long logMillis, long appliedIndex, long askedNanos, long heardNanos) {
-    /** The leader's time now at least, while it leads. */
+    /** A lower bound of the leader's time, for as long as it leads. */
     long leastLogMillisAt(long nowNanos) {
       return logMillis + (nowNanos - heardNanos) / 1_000_000;
     }
 
     /**
-     * The leader's time now at most: it was read after it was asked for, and is a part of a
-     * millisecond more than it says. Never less than the leader's, however long the answer took: a
-     * deadline reckoned from it would come too early.
+     * An upper bound of the leader's time, which was read after the request and rounded down. An
+     * underestimate would make deadlines expire early.
      */
     long logMillisAt(long nowNanos) {
       return logMillis + 1 + (nowNanos - askedNanos) / 1_000_000;
     }
   }
 
-  ShardTime(LogClock clock, AppliedShard applied, CommandBatcher batcher, TimeSource time) {
+  public ShardTime(LogClock clock, AppliedShard applied, CommandBatcher batcher, TimeSource time) {
     this.clock = clock;
     this.applied = applied;
     this.batcher = batcher;
     this.time = time;
   }
 
-  /** The time now; rather too much than too little where this node does not lead. */
-  long logMillis() {
+  /** The current time; errs high on a follower. */
+  public long logMillis() {
     if (batcher.isLeading()) {
       return ownLogMillis();
     }
@@ -56,8 +54,8 @@ final class ShardTime {
     return Math.max(last == null ? 0 : last.logMillisAt(time.nanos()), applied.logMillis());
   }
 
-  /** The same, rather too little than too much. */
-  long leastLogMillis() {
+  /** The current time; errs low on a follower. */
+  public long leastLogMillis() {
     Heard last = heard;
     return batcher.isLeading()
         ? ownLogMillis()
@@ -71,34 +69,36 @@ final class ShardTime {
   }
 
   /**
-   * How the log is at its leader, heard now and then on a node that does not lead.
+   * Records the leader's periodic report on a follower.
    *
-   * @param askedNanos when the leader was asked, by this process' monotonic clock
-   * @param valid for how long the answer counts as recent
+   * @param askedNanos the time of the request, on this process's monotonic clock
+   * @param valid for how long the response counts as recent
    */
-  void heard(long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
+  public void heard(long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
     heard = new Heard(logMillis, appliedIndex, askedNanos, time.nanos());
     fresh = valid;
     led = null;
   }
 
   /** Starts the time from an estimate, unless it is running. */
-  void estimate(long logMillis) {
+  public void estimate(long logMillis) {
     if (heard == null) {
       heard = new Heard(logMillis, applied.index(), time.nanos(), time.nanos());
     }
   }
 
-  /** This node is about to lead no more, if it does. */
-  void follows() {
+  /** Call this before the batcher gives up leadership. */
+  public void follows() {
     if (batcher.isLeading()) {
       long nowNanos = time.nanos();
       led = new Heard(ownLogMillis(), applied.index(), nowNanos, nowNanos);
     }
   }
 
-  /** What the leader said lately it has applied; -1 where this node leads or hears none. */
-  long leadersIndex() {
+  /**
+   * The applied index that the leader recently reported; -1 if this node leads or has no report.
+   */
+  public long leadersIndex() {
     boolean recent = fresh.isValid();
     Heard last = heard;
     return batcher.isLeading() || last == null || !recent ? -1 : last.appliedIndex();
