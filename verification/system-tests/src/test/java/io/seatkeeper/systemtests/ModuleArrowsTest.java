@@ -1,7 +1,5 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
-import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -16,6 +14,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -78,7 +78,47 @@ class ModuleArrowsTest {
   }
 
   /** The layers of the API and their features, lowest first. */
-  private static final List<String> PARTS = List.of("inventory.export", "inventory.quarantine", "inventory.index", "inventory.context", "inventory.documents", "inventory.wiring", "inventory.salesrules", "inventory.seats", "inventory.charts", "inventory.shows", "inventory.prices", "inventory.texts", "inventory.waitingroom", "shop.orders", "shop.receipts", "shop.tickets", "shop.checkout", "shop.payments", "shop.settlements", "shop.changes", "shop.mailguard", "shop.mails", "shop.messages", "shop.resale", "shop.buyers", "admin.cluster", "admin.health", "admin.imports", "admin.events", "admin.archive", "admin.analytics", "admin.seatsio", "admin.setup", "admin.staff", "admin.access", "admin.idempotency", "admin.kinds", "admin.restore", "admin.openapi");
+  private static final List<String> PARTS =
+      List.of(
+          "inventory.export",
+          "inventory.quarantine",
+          "inventory.index",
+          "inventory.context",
+          "inventory.documents",
+          "inventory.wiring",
+          "inventory.salesrules",
+          "inventory.seats",
+          "inventory.charts",
+          "inventory.shows",
+          "inventory.prices",
+          "inventory.texts",
+          "inventory.waitingroom",
+          "shop.orders",
+          "shop.receipts",
+          "shop.tickets",
+          "shop.checkout",
+          "shop.payments",
+          "shop.settlements",
+          "shop.changes",
+          "shop.mailguard",
+          "shop.mails",
+          "shop.messages",
+          "shop.resale",
+          "shop.buyers",
+          "admin.cluster",
+          "admin.health",
+          "admin.imports",
+          "admin.events",
+          "admin.archive",
+          "admin.analytics",
+          "admin.seatsio",
+          "admin.setup",
+          "admin.staff",
+          "admin.access",
+          "admin.idempotency",
+          "admin.kinds",
+          "admin.restore",
+          "admin.openapi");
 
   static List<Arrow> partsOfTheApi() {
     return IntStream.range(0, PARTS.size() - 1)
@@ -104,14 +144,28 @@ class ModuleArrowsTest {
 
   @Test
   void shouldPlaceEveryFeatureInALayer() {
-    assertThat(SEATKEEPER.stream().filter(type -> !isGenerated(type)).map(JavaClass::getPackageName).filter(name -> name.startsWith(partOfTheApi(""))).distinct())
-        .containsExactlyInAnyOrderElementsOf(PARTS.stream().map(ModuleArrowsTest::partOfTheApi).toList());
+    assertThat(
+            SEATKEEPER.stream()
+                .filter(type -> !isGenerated(type))
+                .map(JavaClass::getPackageName)
+                .filter(name -> name.startsWith(partOfTheApi("")))
+                .distinct())
+        .containsExactlyInAnyOrderElementsOf(
+            PARTS.stream().map(ModuleArrowsTest::partOfTheApi).toList());
   }
 
   @Test
   void shouldGiveServicesTheirCollaboratorsInsteadOfFeaturesOrTheContext() {
-    noClasses().that().resideInAPackage(partOfTheApi("*..")).and().areNotAssignableTo(ApiFeature.class).and().areNotAssignableTo(ApiContext.class)
-        .should().dependOnClassesThat(assignableTo(ApiFeature.class).or(assignableTo(ApiContext.class))).check(SEATKEEPER);
+    noClasses()
+        .that()
+        .resideInAPackage(partOfTheApi("*.."))
+        .and()
+        .areNotAssignableTo(ApiFeature.class)
+        .and()
+        .areNotAssignableTo(ApiContext.class)
+        .should()
+        .dependOnClassesThat(assignableTo(ApiFeature.class).or(assignableTo(ApiContext.class)))
+        .check(SEATKEEPER);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.seatkeeper.core.state;
 
-
 /**
  * Holds, books and releases the places of one event, and keeps its counts per order and buyer in
  * step. Callers must validate first.

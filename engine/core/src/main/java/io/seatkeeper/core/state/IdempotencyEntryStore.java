@@ -3,9 +3,9 @@ package io.seatkeeper.core.state;
 import java.util.function.IntConsumer;
 
 /**
- * Idempotency cache entries by number: pinned and evictable ones, each split into local entries and those
- * that arrived with a placement group. An arriving group therefore does not move the many existing
- * entries.
+ * Idempotency cache entries by number: pinned and evictable ones, each split into local entries and
+ * those that arrived with a placement group. An arriving group therefore does not move the many
+ * existing entries.
  */
 final class IdempotencyEntryStore {
   /** The width of an entry number: the index of its sequence, then its position there. */

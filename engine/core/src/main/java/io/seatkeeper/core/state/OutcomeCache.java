@@ -13,8 +13,8 @@ import org.agrona.collections.IntArrayList;
  * The idempotency cache: the outcomes of requests with idempotency keys, for a window of log time.
  * Stored compactly in insertion order, and indexed by request identity.
  *
- * <p>Evictable outcomes may be dropped early, oldest first, to make room; pinned ones never are. Each
- * outcome records its placement group, if any, so that it can move with the group.
+ * <p>Evictable outcomes may be dropped early, oldest first, to make room; pinned ones never are.
+ * Each outcome records its placement group, if any, so that it can move with the group.
  */
 public final class OutcomeCache {
   public static final int DEFAULT_CAPACITY = 2_000_000;

@@ -58,7 +58,8 @@ final class TierExchangeTest {
   void shouldNotExchangeAtANegativePrice() {
     show.sell("first", 0);
 
-    house.refused(exchange("first", 0, new NewPlace(fixture.item(2, ""), -5)), Rejection.MALFORMED_COMMAND);
+    house.refused(
+        exchange("first", 0, new NewPlace(fixture.item(2, ""), -5)), Rejection.MALFORMED_COMMAND);
   }
 
   @Test

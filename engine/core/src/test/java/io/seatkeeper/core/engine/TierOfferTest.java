@@ -49,7 +49,8 @@ final class TierOfferTest {
     house.done(house.hold(9, event, 3));
     house.done(house.holdArea(9, event, 1));
 
-    house.done(show.orders.open(event, "other", 9, fixture.item(3, "adult"), fixture.item(AREA, "floor")));
+    house.done(
+        show.orders.open(event, "other", 9, fixture.item(3, "adult"), fixture.item(AREA, "floor")));
 
     assertThat(show.order("other").total()).isEqualTo(1300);
   }
@@ -91,7 +92,8 @@ final class TierOfferTest {
     house.done(house.hold(9, event, 0));
 
     house.refused(
-        show.orders.open(event, "buyer", 9, fixture.item(0, "unknown")), Rejection.TICKET_TYPE_NOT_OFFERED);
+        show.orders.open(event, "buyer", 9, fixture.item(0, "unknown")),
+        Rejection.TICKET_TYPE_NOT_OFFERED);
   }
 
   @Test
@@ -100,7 +102,8 @@ final class TierOfferTest {
     house.done(house.hold(9, event, 0));
     house.done(house.hold(9, event, 1));
 
-    house.done(show.orders.open(event, "buyer", 9, fixture.item(1, "child"), fixture.item(0, "child")));
+    house.done(
+        show.orders.open(event, "buyer", 9, fixture.item(1, "child"), fixture.item(0, "child")));
 
     assertThat(show.order("buyer").lines())
         .extracting(OrderLine::ticketType)
@@ -134,7 +137,8 @@ final class TierOfferTest {
     house.done(house.hold(9, event, 0));
     house.done(house.hold(9, event, 1));
 
-    house.done(show.orders.open(event, "buyer", 9, fixture.item(0, "child"), fixture.item(1, "adult")));
+    house.done(
+        show.orders.open(event, "buyer", 9, fixture.item(0, "child"), fixture.item(1, "adult")));
 
     assertThat(fixture.tickets("buyer")).containsExactly("1 adult", "0 adult");
   }
@@ -209,7 +213,8 @@ final class TierOfferTest {
     house.done(house.holdArea(9, event, 1));
 
     house.refused(
-        show.orders.open(event, "other", 9, fixture.item(AREA, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
+        show.orders.open(event, "other", 9, fixture.item(AREA, "adult")),
+        Rejection.TICKET_TYPE_SOLD_OUT);
     house.done(show.orders.open(event, "other", 9, fixture.item(AREA, "floor")));
   }
 
@@ -236,7 +241,9 @@ final class TierOfferTest {
     house.done(show.change(TicketAction.OFFER_RETURN, "seller", AREA, 1, 0));
     house.done(house.holdArea(9, event, 2));
 
-    house.done(show.orders.open(event, "buyer", 9, fixture.item(AREA, "child"), fixture.item(AREA, "vip")));
+    house.done(
+        show.orders.open(
+            event, "buyer", 9, fixture.item(AREA, "child"), fixture.item(AREA, "vip")));
 
     assertThat(show.order("buyer").total()).isEqualTo(1400);
   }

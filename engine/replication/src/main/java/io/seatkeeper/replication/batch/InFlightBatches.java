@@ -24,11 +24,7 @@ final class InFlightBatches {
   private final Runnable slotFreed;
   private final Map<Long, Batch> batches = new ConcurrentHashMap<>();
 
-  InFlightBatches(
-      String shard,
-      EntryLog log,
-      ReplyDispatcher replyDispatcher,
-      Runnable slotFreed) {
+  InFlightBatches(String shard, EntryLog log, ReplyDispatcher replyDispatcher, Runnable slotFreed) {
     this.shard = shard;
     this.log = log;
     this.replyDispatcher = replyDispatcher;

@@ -111,8 +111,7 @@ public final class Replica {
     this.applied = new AppliedShard(restored, archives, time::nanos);
     this.audit = new CurrentAuditLogs(directory, health, restored);
     this.snapshots =
-        new SnapshotScheduler(
-            store, contents, audit, config.upkeep(), time, health, newest);
+        new SnapshotScheduler(store, contents, audit, config.upkeep(), time, health, newest);
     this.transfer = new SnapshotTransfer(directory, store);
     LogClock clock = new LogClock(time::nanos, time::millis);
     this.batcher =

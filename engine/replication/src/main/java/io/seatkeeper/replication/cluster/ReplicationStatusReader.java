@@ -91,7 +91,8 @@ public final class ReplicationStatusReader {
     try {
       return newest == null
           ? OptionalLong.empty()
-          : OptionalLong.of(Files.getLastModifiedTime(replica.snapshotStore().file(newest)).toMillis());
+          : OptionalLong.of(
+              Files.getLastModifiedTime(replica.snapshotStore().file(newest)).toMillis());
     } catch (IOException e) {
       // A newer one has just taken its place: the next look finds that.
       return OptionalLong.empty();

@@ -60,7 +60,8 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
       // The library forgets what is on its way to the disk when a snapshot takes the log's place:
       // later entries would wait for it for ever.
       member.get().awaitRest();
-      SnapshotId fetched = transfer.fetch(Objects.requireNonNull(peers), leaderAddress, this::isHere);
+      SnapshotId fetched =
+          transfer.fetch(Objects.requireNonNull(peers), leaderAddress, this::isHere);
       if (fetched != null) {
         snapshots.verify(fetched);
         snapshots.store().adopt(fetched, snapshots.store().incoming());
@@ -79,7 +80,8 @@ final class SnapshotInstaller implements ShardStateMachine.Restorer {
   private boolean isHere(SnapshotId snapshot) {
     try {
       return snapshot.index() <= applied.index()
-          || member.get()
+          || member
+              .get()
               .division()
               .getRaftLog()
               .contains(TermIndex.valueOf(snapshot.term(), snapshot.index()));

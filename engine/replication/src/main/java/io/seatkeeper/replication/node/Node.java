@@ -128,11 +128,13 @@ public final class Node implements AutoCloseable {
       this.workers = new PeerWorkerPool(admin, replicas, peers, service, config.time());
       expansion = new ShardExpansion(identity, logs.catalogue(), admin, service, config.time());
     }
-    ShardLoader loader = new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
+    ShardLoader loader =
+        new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
     new NodeRpcHandler(directory, health, config.time()).answerAt(service);
     this.statusReader =
         new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
-    ElectionEligibility electionEligibility = new ElectionEligibility(logs::members, config.scheduler());
+    ElectionEligibility electionEligibility =
+        new ElectionEligibility(logs::members, config.scheduler());
     EarlyElection election =
         cluster == null || peers == null
             ? null
@@ -148,7 +150,8 @@ public final class Node implements AutoCloseable {
             config.scheduler(),
             health);
     List<DurableMarkerTask.Promise> promises = List.of(logs::promise, ages::keep);
-    DurableMarkerTask marker = new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
+    DurableMarkerTask marker =
+        new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
     this.lifecycle =
         new NodeLifecycle(
             config,

@@ -53,8 +53,7 @@ public final class RaftMetricsReader {
           server("numPendingRequestInQueue", "pending_entries", "Entries not committed yet"),
           server("retryCacheEntryCount", "retry_cache_entries", "Entries in the retry cache"),
           server("numInstallSnapshot", "snapshot_installs", "Snapshots installed from a leader"),
-          server(
-              "numResourceLimitHits", "limit_hits", "Entries rejected by resource limits"),
+          server("numResourceLimitHits", "limit_hits", "Entries rejected by resource limits"),
           election("electionCount", "elections", "Elections started by this node"),
           election("timeoutCount", "election_timeouts", "Election timeouts on this node"),
           election("electionTime", "election_seconds", "Duration of this node's elections"));

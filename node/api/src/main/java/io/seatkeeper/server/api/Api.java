@@ -2,13 +2,13 @@ package io.seatkeeper.server.api;
 
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.inventory.context.EventDirectory;
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
 import io.seatkeeper.server.api.admin.idempotency.IdempotencyCache;
 import io.seatkeeper.server.api.admin.restore.Quarantine;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.shows.EventListingCache;
 import io.seatkeeper.server.api.inventory.texts.CustomTextStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;

@@ -4,9 +4,9 @@ import io.seatkeeper.server.api.admin.access.KeyEndpoints;
 import io.seatkeeper.server.api.admin.access.SessionEndpoints;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
 import io.seatkeeper.server.api.admin.health.NodeEndpoints;
+import io.seatkeeper.server.api.admin.staff.StaffLogin;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.admin.staff.StaffLogin;
 import io.seatkeeper.server.auth.ApiKeyCache;
 
 /** The routes for the node itself, API keys and sessions. */

@@ -1,15 +1,15 @@
 package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.budget.BodyBudget;
+import io.seatkeeper.server.budget.ConcurrencyBudget;
 import io.seatkeeper.server.exchange.AdaptiveAdmission;
 import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
 import io.seatkeeper.server.exchange.AdmissionQueue;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.server.exchange.BodyBuffer;
 import io.seatkeeper.server.exchange.BodyHeaders;
 import io.seatkeeper.server.exchange.ClientConnection;
-import io.seatkeeper.server.budget.ConcurrencyBudget;
 import io.seatkeeper.server.exchange.EventLoopMailbox;
 import io.seatkeeper.server.exchange.FixedRateAdmission;
 import io.seatkeeper.server.exchange.RequestListener;
@@ -110,8 +110,7 @@ final class GatewayRequestHandler implements RequestListener {
         "gateway.retries", "Requests sent to another data node after one was lost", retries::sum);
     metricRegistry.gauge("watchers", "Open live feed connections", watchers::used);
     metricRegistry.gauge("http.in.progress", "Requests in progress", inProgress::used);
-    metricRegistry.gauge(
-        "http.joining", "Queue join requests in progress", joining::used);
+    metricRegistry.gauge("http.joining", "Queue join requests in progress", joining::used);
     AdaptiveAdmission.watch(metricRegistry, admission, measured);
     metricRegistry.refusals("requests-in-progress", inProgress::refused);
     metricRegistry.refusals("joins-waiting", joining::refused);

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;

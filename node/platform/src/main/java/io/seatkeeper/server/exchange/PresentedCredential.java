@@ -1,12 +1,12 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.RouteAccess;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -5,8 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The counts for one event, or for several combined. */
 final class EventCounts {
-  private static final String EACH_NODE =
-      "; cluster-wide on every node, so aggregate with max";
+  private static final String EACH_NODE = "; cluster-wide on every node, so aggregate with max";
 
   private final LongAdder holds = new LongAdder();
   private final LongAdder bookings = new LongAdder();
@@ -62,16 +61,8 @@ final class EventCounts {
   void showTotals(MetricFamilies families) {
     total("places_held", "Seats held, all events" + EACH_NODE, holds, families);
     total("places_booked", "Seats booked, all events" + EACH_NODE, bookings, families);
-    total(
-        "places_expired",
-        "Seats whose hold expired, all events" + EACH_NODE,
-        expiries,
-        families);
-    total(
-        "asked_to_wait",
-        "Requests throttled by this node's admission control",
-        waits,
-        families);
+    total("places_expired", "Seats whose hold expired, all events" + EACH_NODE, expiries, families);
+    total("asked_to_wait", "Requests throttled by this node's admission control", waits, families);
   }
 
   private static void total(String name, String help, LongAdder count, MetricFamilies families) {

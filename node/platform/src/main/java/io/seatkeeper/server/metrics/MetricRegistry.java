@@ -61,9 +61,7 @@ public final class MetricRegistry implements AutoCloseable {
     this.commandRates = new CommandRates(time::nanos);
     this.enabled = enabled;
     counter(
-        "sold.twice",
-        "Seats sold while another order owned them; must be 0",
-        detector::soldTwice);
+        "sold.twice", "Seats sold while another order owned them; must be 0", detector::soldTwice);
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
     new ClassLoaderMetrics().bindTo(registry);

@@ -88,7 +88,8 @@ final class NodeMetrics implements MultiCollector {
         "ready", "1 when this replica accepts requests", one(status.ready()), SHARD, shard);
     families.gauge(
         "queue_commands", "Commands queued on this node", status.queuedCommands(), SHARD, shard);
-    families.gauge("queue_bytes", "Encoded size of queued commands", status.queuedBytes(), SHARD, shard);
+    families.gauge(
+        "queue_bytes", "Encoded size of queued commands", status.queuedBytes(), SHARD, shard);
     families.gauge(
         "entries_in_flight",
         "Log entries submitted but not yet applied",

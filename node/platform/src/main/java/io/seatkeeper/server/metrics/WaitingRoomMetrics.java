@@ -98,10 +98,8 @@ final class WaitingRoomMetrics {
   private static void show(Shown room, MetricFamilies families) {
     String event = room.event();
     WaitingRoomStatistics figures = room.figures();
-    families.gauge(
-        "room_people", "Visitors who joined the queue", figures.people(), EVENT, event);
-    families.gauge(
-        "room_called", "Queue positions called", figures.called(), EVENT, event);
+    families.gauge("room_people", "Visitors who joined the queue", figures.people(), EVENT, event);
+    families.gauge("room_called", "Queue positions called", figures.called(), EVENT, event);
     letIn(event, "line", figures.came(), families);
     letIn(event, "guest", figures.guests(), families);
     families.gauge(

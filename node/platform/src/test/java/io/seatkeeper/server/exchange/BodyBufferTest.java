@@ -1,10 +1,10 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.budget.BodyBudget;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.seatkeeper.server.budget.BodyBudget;
 import io.vertx.core.buffer.Buffer;
 import java.lang.management.ManagementFactory;
 import java.util.List;

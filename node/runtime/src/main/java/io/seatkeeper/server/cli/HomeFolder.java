@@ -1,7 +1,6 @@
 package io.seatkeeper.server.cli;
 
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /** Expands {@code ~} to the user's home folder in paths from files that no shell reads. */

@@ -55,8 +55,7 @@ final class RestoreCommand extends AdminCommand.Order {
           if (source instanceof RestorePoint point) {
             System.out.println("Restoring to " + BackupInput.show(point.wallMillis()) + ".");
             if (wanted != null && wanted.toEpochMilli() != point.wallMillis()) {
-              System.out.println(
-                  "At the requested time, events were moving between shards.");
+              System.out.println("At the requested time, events were moving between shards.");
             }
           }
           BackupInput.showReach(condition, System.out);

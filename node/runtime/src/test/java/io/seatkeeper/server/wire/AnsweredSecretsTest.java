@@ -2,9 +2,9 @@ package io.seatkeeper.server.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.route.RouteAccess;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;

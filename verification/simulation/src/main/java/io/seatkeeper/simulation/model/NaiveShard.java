@@ -58,9 +58,9 @@ import org.jspecify.annotations.Nullable;
  * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
  * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link
  * WaitingRoomRules} with {@link QueueDrawRules}, {@link OrderRules}, {@link TicketRules}, {@link
- * WaitingListRules} with {@link WaitingListOfferRules}, {@link TokenRules}, {@link ShardPlacementRules}, {@link ArchiveRules} and
- * {@link CacheEvictionRules}. A rule first validates everything, in the order of the engine's
- * rejections, and changes state only below the blank line.
+ * WaitingListRules} with {@link WaitingListOfferRules}, {@link TokenRules}, {@link
+ * ShardPlacementRules}, {@link ArchiveRules} and {@link CacheEvictionRules}. A rule first validates
+ * everything, in the order of the engine's rejections, and changes state only below the blank line.
  */
 public final class NaiveShard extends NaiveView {
   static final String ALONE = "the model is one shard, and no group ever leaves it";

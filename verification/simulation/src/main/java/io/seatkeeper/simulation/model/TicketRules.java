@@ -229,7 +229,8 @@ final class TicketRules {
     ModelRejection.when(
         shard.behaviourVersion >= 24
             && taken > 0
-            && offers(object, false).size() > Math.max(0, WaitingListOfferRules.room(object) - taken),
+            && offers(object, false).size()
+                > Math.max(0, WaitingListOfferRules.room(object) - taken),
         Rejection.PLACE_OFFERED,
         object.drawn.label());
   }
@@ -304,7 +305,9 @@ final class TicketRules {
     long claimed =
         offers(object, true).stream().filter(offer -> inOpenOrder(object, offer) > 0).count();
     return offers(object, false).size()
-        > (object.drawn.isGone() ? 0 : Math.max(0, WaitingListOfferRules.room(object) + held - claimed));
+        > (object.drawn.isGone()
+            ? 0
+            : Math.max(0, WaitingListOfferRules.room(object) + held - claimed));
   }
 
   private static List<Offer> offers(NaiveObject object, boolean booked) {

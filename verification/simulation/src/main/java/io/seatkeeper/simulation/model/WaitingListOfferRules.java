@@ -202,8 +202,7 @@ final class WaitingListOfferRules {
   }
 
   /** Adjacent seats, or an area once for each place in it; the smallest first. */
-  List<List<NaiveObject>> groups(
-      NaiveEvent event, String category, long token, boolean anyPlaces) {
+  List<List<NaiveObject>> groups(NaiveEvent event, String category, long token, boolean anyPlaces) {
     Map<NaiveObject, Integer> offerable =
         offerable(event, category, token, anyPlaces ? Long.MAX_VALUE : unsold(event, category));
     List<List<NaiveObject>> groups = new ArrayList<>();

@@ -56,7 +56,8 @@ final class WaitingListRules {
         if (entry != null && entry.status().isActive()) {
           checkNoOrder(entry);
           shard.aboutToChange();
-          released = offerRules.end(event, entry, entry.token() == 0 ? Status.LEFT : Status.DECLINED);
+          released =
+              offerRules.end(event, entry, entry.token() == 0 ? Status.LEFT : Status.DECLINED);
         }
       }
       case HideTicketTypes(_, List<String> types) -> {
@@ -100,7 +101,10 @@ final class WaitingListRules {
     for (String category :
         demand.categories().isEmpty() ? categories(event) : demand.categories()) {
       ModelRejection.when(
-          !WaitingListOfferRules.choose(demand, offerRules.groups(event, category, 0, demand.quantity() <= offerRules.unsold(event, category)))
+          !WaitingListOfferRules.choose(
+                  demand,
+                  offerRules.groups(
+                      event, category, 0, demand.quantity() <= offerRules.unsold(event, category)))
               .isEmpty(),
           Rejection.PLACES_AVAILABLE,
           event.key);

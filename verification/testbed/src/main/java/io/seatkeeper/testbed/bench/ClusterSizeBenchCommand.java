@@ -89,8 +89,7 @@ public final class ClusterSizeBenchCommand implements Callable<Integer> {
     ClusterSizeBench.Options options =
         new ClusterSizeBench.Options(fans, turns, warmSeconds, seconds);
     long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
-    List<LocalCluster> clusters =
-        List.of(start(launcher, 1), start(launcher, nodes));
+    List<LocalCluster> clusters = List.of(start(launcher, 1), start(launcher, nodes));
     ClusterSizeReport report =
         new ClusterSizeBench(
                 clusters, drawing, options, ClusterSizeBench::processorTime, System.out::println)

@@ -144,7 +144,8 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
         "seatkeeper-disk-",
         launcher -> {
           long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
-          ComparisonReport report = new ComparisonBench(options, System.out::println).measure(launcher.cleanup());
+          ComparisonReport report =
+              new ComparisonBench(options, System.out::println).measure(launcher.cleanup());
           long after = FsyncProbe.durableWritesPerSecond(launcher.folder());
           System.out.println(report.text());
           System.out.printf(

@@ -91,10 +91,8 @@ public final class MetricsBenchCommand implements Callable<Integer> {
       progress.accept("Warming up for " + warmSeconds + " s ...");
       each.warm(warmSeconds);
     }
-    List<MetricsOverheadReport.Pair> measured =
-        new MetricsBench(on, off, progress).measure(pairs);
-    MetricsOverheadReport report =
-        new MetricsOverheadReport(cores, diskWritesPerSecond, measured);
+    List<MetricsOverheadReport.Pair> measured = new MetricsBench(on, off, progress).measure(pairs);
+    MetricsOverheadReport report = new MetricsOverheadReport(cores, diskWritesPerSecond, measured);
     System.out.println(report.text());
     System.out.println(report.json());
     return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;

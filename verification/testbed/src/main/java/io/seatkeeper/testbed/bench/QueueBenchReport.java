@@ -19,16 +19,14 @@ record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
     }
 
     double share() {
-      return median(node, Measurement::perSecond)
-          / median(bare, Measurement::perSecond);
+      return median(node, Measurement::perSecond) / median(bare, Measurement::perSecond);
     }
   }
 
   /** The growth of the live heap and of the log after a number of joins. */
   record Growth(long people, long heapBytes, long logEntries) {}
 
-  private static double median(
-      List<Measurement> windows, ToDoubleFunction<Measurement> figure) {
+  private static double median(List<Measurement> windows, ToDoubleFunction<Measurement> figure) {
     return Median.of(windows.stream().map(figure::applyAsDouble).toList());
   }
 

@@ -56,8 +56,7 @@ public final class WatchersBenchCommand implements Callable<Integer> {
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
     Consumer<String> progress = json ? System.err::println : System.out::println;
-    WatchersReport report =
-        new WatchersBench(launcher, watchers, seconds, progress).measure();
+    WatchersReport report = new WatchersBench(launcher, watchers, seconds, progress).measure();
     System.out.println(json ? report.json() : report.text());
     return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;
   }

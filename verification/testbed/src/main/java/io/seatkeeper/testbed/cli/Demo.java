@@ -66,7 +66,8 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
       throws OnSaleException, InterruptedException;
 
   /** Runs before the buyers start, unless there is a waiting room. */
-  void openSale(String event, Keys keys) throws OnSaleException, IOException, InterruptedException {}
+  void openSale(String event, Keys keys)
+      throws OnSaleException, IOException, InterruptedException {}
 
   /** Redraws the progress and calls {@link #handleNextKey}. */
   abstract void refresh(MultiEventLoadRun sale, Keys keys)

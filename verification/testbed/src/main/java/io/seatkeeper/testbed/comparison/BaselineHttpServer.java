@@ -36,8 +36,7 @@ final class BaselineHttpServer {
       throws IOException, InterruptedException {
     TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-bare-"));
     AttachedProcess server =
-        BaselineHttpPeer.startProcess(
-            BaselineHttpServer.class, port, folder.path().resolve("log"));
+        BaselineHttpPeer.startProcess(BaselineHttpServer.class, port, folder.path().resolve("log"));
     cleanup.add(server);
     InetSocketAddress address = BaselineHttpPeer.addressOf(port);
     return new BenchmarkedServer(

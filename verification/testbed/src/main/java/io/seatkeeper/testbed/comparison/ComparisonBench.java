@@ -161,12 +161,15 @@ public final class ComparisonBench {
       case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0, cleanup);
       case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2, cleanup);
       case REDIS -> RedisServer.start(FreePort.any(), cleanup);
-      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false, cleanup);
+      case SEATKEEPER1 ->
+          BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false, cleanup);
       case SEATKEEPER3 ->
-          BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, options.askLeader(), cleanup);
+          BenchmarkedSeatkeeper.start(
+              kind, 3, ProgramClasspath.STARTERS, options.askLeader(), cleanup);
       case BARE -> BaselineHttpServer.startProcess(FreePort.any(), cleanup);
       case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false, cleanup);
-      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader(), cleanup);
+      case EARLIER3 ->
+          BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader(), cleanup);
     };
   }
 }

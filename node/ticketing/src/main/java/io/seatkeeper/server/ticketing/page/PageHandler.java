@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.exchange.AllowedOrigins;
-import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.PageSalePolicy;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
 import io.vertx.core.Future;

@@ -4,11 +4,11 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.api.inventory.export.TableDownload;
-import io.seatkeeper.server.api.shop.payments.TillStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.payments.TillStore;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problems;

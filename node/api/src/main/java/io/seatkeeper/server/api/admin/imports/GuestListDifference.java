@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.admin.imports;
 
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.admin.imports.GuestBooker.Listed;
 import io.seatkeeper.server.api.admin.imports.GuestParty.Place;
 import io.seatkeeper.server.api.admin.imports.ImportedOrders.Imported;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.question.SeatListImportQuestion;

@@ -1,15 +1,15 @@
 package io.seatkeeper.server.api.admin.imports;
 
 import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
-import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import java.util.List;
 
 /** Imports of guest lists and members' codes. */

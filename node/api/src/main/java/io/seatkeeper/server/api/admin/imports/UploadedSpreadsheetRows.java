@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.admin.imports;
 
-import io.seatkeeper.server.api.inventory.export.SeatListQuery;
 import io.seatkeeper.server.api.admin.imports.ListImportBodies.ImportPreview;
+import io.seatkeeper.server.api.inventory.export.SeatListQuery;
 import io.seatkeeper.server.cells.DateCorruptedRange;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SeatRangeCell;

@@ -2,12 +2,12 @@ package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shop.mails.EventMessages;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

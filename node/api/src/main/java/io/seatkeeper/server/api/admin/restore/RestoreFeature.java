@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.shop.mails.AbandonedMails;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.mails.AbandonedMails;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderService;
 
 /** The routes and metrics of a restored cluster. */
 public final class RestoreFeature extends ApiFeature {

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.admin.seatsio;
 
+import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.ChartEndpoints;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
-import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.admin.seatsio;
 
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioStatusChange.Target;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;

@@ -5,10 +5,10 @@ import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.TestMail;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.TestPayment;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.Tried;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;

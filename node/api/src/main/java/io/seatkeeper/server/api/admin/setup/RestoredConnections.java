@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.admin.setup;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.CardKeys;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.MailAccount;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,12 +2,12 @@ package io.seatkeeper.server.api.admin.setup;
 
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.admin.events.EventCopier;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.receipts.TaxStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.receipts.TaxStore;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.lifecycle.DataKinds;

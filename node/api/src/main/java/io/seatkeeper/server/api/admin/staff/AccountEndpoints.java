@@ -7,12 +7,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.AccountChange;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMember;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.TotpSecret;
 import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.auth.StaffGrants;

@@ -6,10 +6,10 @@ import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.NewPassword;
 import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;

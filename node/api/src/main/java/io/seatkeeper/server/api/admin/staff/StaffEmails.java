@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.admin.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.DirectMail;
 import io.seatkeeper.server.mail.EmailBody;

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.admin.staff;
 
-import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 

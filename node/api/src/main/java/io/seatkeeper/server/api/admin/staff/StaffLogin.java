@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.admin.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;

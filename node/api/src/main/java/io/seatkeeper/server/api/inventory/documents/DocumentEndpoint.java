@@ -1,14 +1,14 @@
 package io.seatkeeper.server.api.inventory.documents;
 
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.EventDirectory;
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;

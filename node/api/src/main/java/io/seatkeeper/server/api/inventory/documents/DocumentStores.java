@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.inventory.documents;
 
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

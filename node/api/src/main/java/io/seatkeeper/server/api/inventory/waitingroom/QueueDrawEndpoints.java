@@ -12,12 +12,12 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
 import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
 import java.util.ArrayList;
@@ -187,7 +187,8 @@ public final class QueueDrawEndpoints {
                 JoinBatchReceipt.Kind.LISTED,
                 seen.items())
             .signedWith(keys.signing(metadata));
-    return answer(new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
+    return answer(
+        new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
   }
 
   /** Somebody who was let in; a guest has nothing but the number. */

@@ -1,5 +1,11 @@
 package io.seatkeeper.server.api.inventory.wiring;
 
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.coordination.WorkerPool;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
@@ -7,12 +13,6 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.coordination.WorkerPool;
-import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.exchange.AllowedOrigins;

@@ -9,13 +9,13 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.shop.checkout.CheckoutForm;
-import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
-import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.checkout.CheckoutForm;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;

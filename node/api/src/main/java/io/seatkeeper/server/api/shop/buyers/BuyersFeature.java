@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.shop.buyers;
 
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.checkout.CheckoutForm;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
@@ -10,8 +12,6 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
-import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The routes and tasks for buyers' personal data. */

@@ -2,8 +2,8 @@ package io.seatkeeper.server.api.shop.buyers;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.DoorNote;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.DoorNote;
 import io.seatkeeper.server.api.shop.orders.OrderService.Shown;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;

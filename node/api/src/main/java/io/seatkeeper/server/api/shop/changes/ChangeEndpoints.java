@@ -7,10 +7,10 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
-import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;

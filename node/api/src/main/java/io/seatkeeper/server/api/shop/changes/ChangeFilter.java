@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.shop.changes;
 
-import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import java.util.Set;
 
 /**

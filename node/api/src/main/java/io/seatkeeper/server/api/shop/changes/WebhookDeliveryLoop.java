@@ -2,10 +2,10 @@ package io.seatkeeper.server.api.shop.changes;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;

@@ -1,15 +1,15 @@
 package io.seatkeeper.server.api.shop.checkout;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.shop.tickets.TicketHolders;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.shop.tickets.TicketHolders;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 

@@ -2,10 +2,10 @@ package io.seatkeeper.server.api.shop.checkout;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.shop.checkout;
 
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.shop.orders.OrderService.Found;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;

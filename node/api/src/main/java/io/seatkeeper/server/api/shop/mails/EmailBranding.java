@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.shop.mails;
 
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.EmailTexts;

@@ -1,6 +1,12 @@
 package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventSchedule;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderSearch;
@@ -8,15 +14,9 @@ import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.EventSchedule;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.api.shop.tickets.TicketService;
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
-import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.ticketing.mailworker.MailWorker;

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.shop.mails;
 
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery.Lost;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;

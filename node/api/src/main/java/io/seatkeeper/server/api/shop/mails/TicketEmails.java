@@ -2,10 +2,10 @@ package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
 import io.seatkeeper.server.api.shop.tickets.TicketService;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.shop.messages;
 
-import io.seatkeeper.server.api.shop.mails.ContactMails;
-import io.seatkeeper.server.api.shop.mails.EventMessages;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.mails.ContactMails;
+import io.seatkeeper.server.api.shop.mails.EventMessages;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
 
 /** The routes and the task for messages to an event's buyers. */
 public final class MessagesFeature extends ApiFeature {

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.shop.payments;
 
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate.Closed;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;

@@ -1,17 +1,17 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
 import io.seatkeeper.server.payment.PaymentSettings;

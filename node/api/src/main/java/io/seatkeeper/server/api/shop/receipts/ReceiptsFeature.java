@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.shop.receipts;
 
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 
 /** Receipts, taxes and the seller's details. */

@@ -1,5 +1,10 @@
 package io.seatkeeper.server.api.shop.resale;
 
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
@@ -10,9 +15,6 @@ import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
@@ -20,8 +22,6 @@ import io.seatkeeper.server.api.shop.tickets.TicketAccess;
 import io.seatkeeper.server.api.shop.tickets.TicketHolders;
 import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.api.shop.tickets.TicketService;
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
-import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 

@@ -7,13 +7,13 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.BACKGROUND;
 
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.shop.payments.TillRequests.Till;
 import io.seatkeeper.server.api.shop.payments.TillStore;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders.Account;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.Books;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksSheet;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;

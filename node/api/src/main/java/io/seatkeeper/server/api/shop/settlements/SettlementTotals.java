@@ -2,10 +2,10 @@ package io.seatkeeper.server.api.shop.settlements;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders.Account;
 import io.seatkeeper.server.api.shop.receipts.ReceiptEventDetails;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.settlements.OrderCashFlow.Move;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksEvening;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksMoney;

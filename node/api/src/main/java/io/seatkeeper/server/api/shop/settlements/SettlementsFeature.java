@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.shop.settlements;
 
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.payments.TillStore;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders;
 import io.seatkeeper.server.api.shop.receipts.ReceiptLists;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
-import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import java.util.List;
 

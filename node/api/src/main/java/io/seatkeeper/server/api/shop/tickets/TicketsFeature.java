@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.shop.tickets;
 
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
-import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 
 /** Tickets and check-in. */
