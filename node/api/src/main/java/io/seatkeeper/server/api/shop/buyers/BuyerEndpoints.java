@@ -130,7 +130,6 @@ public final class BuyerEndpoints {
     return shown(exchange, place(exchange, order, exchange.query("key")), order);
   }
 
-  /** Where the buyer of an order is kept. */
   private record Place(String workspace, String group, String event) {
     static Place of(EventMetadata event) {
       return new Place(event.workspace(), event.group(), event.key());
@@ -138,8 +137,8 @@ public final class BuyerEndpoints {
   }
 
   /**
-   * Where the buyer of an order is kept, for who may see it. The shop finds buyers as long as they
-   * are kept, though their event may be forgotten by then, or their order.
+   * Authorises the caller and locates an order's buyer. A secret key finds a stored buyer even
+   * after the event or order was purged.
    */
   private Place place(Exchange exchange, String order, @Nullable String key) {
     String name = exchange.param("event");
@@ -237,12 +236,12 @@ public final class BuyerEndpoints {
     return true;
   }
 
-  /** Whether the shop has said this address, or its owner has confirmed it. */
+  /** Whether the shop entered this address, or its owner confirmed it. */
   private static boolean isKnown(@Nullable Kept before, String mail) {
     return before != null && !before.buyer().unconfirmed() && before.buyer().mail().equals(mail);
   }
 
-  /** Another address has got no mail yet: the one before was mistyped, or is another's. */
+  /** A changed address starts without emails: the previous one was mistyped, or somebody else's. */
   private static List<BuyerMail> mails(@Nullable Kept before, String mail) {
     return before == null || !before.buyer().mail().equalsIgnoreCase(mail)
         ? List.of()
@@ -348,7 +347,7 @@ public final class BuyerEndpoints {
         true);
   }
 
-  /** When something is forgotten by itself; null for never. */
+  /** Returns the end of a retention period in ISO 8601; null if it never ends. */
   static @Nullable String instant(long wallMillis) {
     return wallMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(wallMillis).toString();
   }

@@ -171,8 +171,8 @@ public final class BuyerRetentionTask {
   }
 
   /**
-   * The end by the last of an order's events. One that has no date, or is long over, leaves the
-   * stored end.
+   * Returns the end of retention for the last of an order's events. An event that has no date, or
+   * is long over, leaves the stored end unchanged.
    */
   private long endOf(@Nullable Found order, long eventEnd, long stored) {
     long end =

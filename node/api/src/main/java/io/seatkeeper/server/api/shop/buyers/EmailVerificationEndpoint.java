@@ -54,7 +54,7 @@ public final class EmailVerificationEndpoint {
     return ApiResponse.empty(204);
   }
 
-  /** False when the buyer was changed meanwhile, and nothing was done. */
+  /** Returns false, and changes nothing, if the buyer was modified concurrently. */
   private boolean isConfirmed(EventMetadata metadata, String order, String code)
       throws InterruptedException {
     Kept kept = people.buyer(metadata.workspace(), metadata.group(), order);

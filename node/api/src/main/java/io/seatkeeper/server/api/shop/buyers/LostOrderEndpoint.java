@@ -21,7 +21,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 
 /** Lets buyers request an email with links to their orders. */
 public final class LostOrderEndpoint {
-  /** So many addresses somebody may type in a minute: a whole school may be behind one network. */
+  /** Per network and minute. A whole school may share one network. */
   static final int MAX_ASKED = 10;
 
   private final MailGuard guard;

@@ -36,13 +36,13 @@ public final class OrderCheckIns {
     }
   }
 
-  /** The notes, the first ones first. */
+  /** Returns an order's scans, oldest first. */
   List<DoorNote> of(Shown shown) {
     long order = TicketCode.orderNumber(shown.order().reference());
     List<DoorNote> notes = new ArrayList<>();
     for (int event : shown.order().events()) {
       House house = archive.living(shown.home(), event, House::of);
-      // What was noted of an event is forgotten with it.
+      // An event's scans are purged with it.
       if (house != null) {
         List<PhoneScans> phones =
             house.deleted
@@ -56,7 +56,7 @@ public final class OrderCheckIns {
         }
       }
     }
-    // Times of one length, by one clock, are in order as texts; each phone's notes are already.
+    // Timestamps of equal length sort as text; each scanner's scans are already in order.
     notes.sort(Comparator.comparing(DoorNote::at));
     return notes;
   }

@@ -13,9 +13,9 @@ public final class PersonExportBodies {
   private PersonExportBodies() {}
 
   /**
-   * An order of a person.
+   * An order in a personal data export.
    *
-   * @param order as its shop sees it
+   * @param order with the fields that require the secret key
    */
   @Json
   @ResponseSchema
@@ -25,13 +25,11 @@ public final class PersonExportBodies {
       Receipts receipts,
       @ApiDoc("The check-in records of the order's tickets, oldest first.") List<DoorNote> door) {}
 
-  /** Money that was taken, in minor units. */
   @Json
   @ResponseSchema
   record MadePayment(
       @ApiDoc("The payment reference.") String payment, @ApiDoc("In minor units.") long amount) {}
 
-  /** What a phone noted of a ticket. */
   @Json
   @ResponseSchema
   record DoorNote(

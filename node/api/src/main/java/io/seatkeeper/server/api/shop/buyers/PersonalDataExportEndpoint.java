@@ -84,7 +84,6 @@ public final class PersonalDataExportEndpoint {
             }));
   }
 
-  /** The orders that records are about, each once. */
   private static Collection<OrderName> named(List<PersonalDataRecord> records) {
     Map<List<String>, OrderName> orders = new LinkedHashMap<>();
     for (PersonalDataRecord record : records) {
@@ -98,7 +97,7 @@ public final class PersonalDataExportEndpoint {
     return orders.values();
   }
 
-  /** A record as it is kept: whoever asks gets what nobody has left out. */
+  /** Writes the stored record verbatim, so that the export omits nothing. */
   private static void write(PersonalDataRecord record, JsonWriter writer) {
     writer.beginObject();
     writer.name("kind");
@@ -110,7 +109,7 @@ public final class PersonalDataExportEndpoint {
     writer.endObject();
   }
 
-  /** An order, also of a deleted event; null when only its buyer is still kept. */
+  /** Also finds orders of deleted events. Returns null if only the buyer is still stored. */
   private @Nullable PersonsOrder order(Exchange exchange, OrderName name) {
     Shown shown;
     try {

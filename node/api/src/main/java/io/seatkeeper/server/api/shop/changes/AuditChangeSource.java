@@ -32,19 +32,18 @@ final class AuditChangeSource implements ChangeSource {
   private Position position;
 
   /**
-   * Where an event's trail has nothing. Whoever reads page after page of a thousand events would
-   * else open a thousand trails for each page.
+   * A range in which an event's audit log has no changes. It saves opening every audit log for
+   * every page.
    */
   record Gap(Position after, Position next) {}
 
-  /** The trail of one event. */
   private final class Source {
     private final ChangeFeedEvent event;
     private final Deque<AuditRecord> read = new ArrayDeque<>();
     private AuditQuery query;
     private boolean ended;
 
-    /** Nothing of it comes before this. */
+    /** A lower bound for the position of the next change. */
     private Position next;
 
     Source(ChangeFeedEvent event, long firstIndex) {
@@ -75,9 +74,9 @@ final class AuditChangeSource implements ChangeSource {
   }
 
   /**
-   * The changes after a position.
+   * Reads the changes after a position.
    *
-   * @param gaps by event; what earlier readers of this shard have found
+   * @param gaps by event, as found by earlier readers of this shard
    */
   AuditChangeSource(
       Shard shard,
@@ -151,7 +150,7 @@ final class AuditChangeSource implements ChangeSource {
     AuditRecord record = first.read.removeFirst();
     position = positionOf(record);
     advanceFirst();
-    // An order's changes are in the trail of its first event only.
+    // An order's changes are in the audit log of its first event only.
     boolean wanted =
         isFollowed(first.event)
             || (record.change() instanceof OrderChanged order
@@ -164,7 +163,7 @@ final class AuditChangeSource implements ChangeSource {
     return position;
   }
 
-  /** Whether this shard has a version of an event in its trail that is not told yet. */
+  /** Whether this shard's audit log has a version of an event after the current position. */
   boolean owes(int event, long version) {
     AuditQuery one =
         new AuditQuery(event, Direction.OLDEST_FIRST, version - 1, 0, new About.Everything(), 1);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeBodies {
   private ChangeBodies() {}
 
-  /** Something that has happened. It has no personal data and no secrets. */
+  /** Contains no personal data and no secrets. */
   @Json
   @ResponseSchema("A change in the workspace.")
   public record WorkspaceChange(
@@ -24,7 +24,6 @@ public final class ChangeBodies {
           String timestamp,
       ChangeData data) {}
 
-  /** What a change is about. */
   @Json
   @ResponseSchema("The subject of a change. The change type determines which fields are present.")
   public record ChangeData(
@@ -63,7 +62,6 @@ public final class ChangeBodies {
     }
   }
 
-  /** A place after a change. */
   @Json
   @ResponseSchema("A seat or area after a change.")
   public record ChangedPlace(
@@ -76,7 +74,6 @@ public final class ChangeBodies {
       @ApiDoc("The booking reference, if it was booked without an order.")
           @Nullable String booking) {}
 
-  /** Changes after a cursor. */
   @Json
   @ResponseSchema
   public record ChangePage(

@@ -44,7 +44,7 @@ final class ChangeEndpoints implements AutoCloseable {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
 
-  /** Less than a gateway waits for an answer. */
+  /** Shorter than a gateway's response timeout. */
   private static final int LONGEST_WAIT_SECONDS = 15;
 
   private static final int MAX_WAITING = 64;
@@ -68,7 +68,7 @@ final class ChangeEndpoints implements AutoCloseable {
 
   private record Begun(Asked asked, ChangePage page) {}
 
-  /** What is written to a caller who waits. */
+  /** Writes the response to a long poll or stream. */
   @FunctionalInterface
   private interface Telling {
     void to(HttpServerResponse response)
@@ -147,9 +147,7 @@ final class ChangeEndpoints implements AutoCloseable {
     return page.more() || !page.items().isEmpty();
   }
 
-  /**
-   * What follows a page, as soon as there is something; an empty page when nothing comes in time.
-   */
+  /** Blocks until there are changes after a page; returns an empty page on timeout. */
   private ChangePage await(Asked asked, ChangePage last, Duration wait, HttpServerResponse response)
       throws InterruptedException {
     long endNanos = time.nanos() + wait.toNanos();
@@ -191,7 +189,9 @@ final class ChangeEndpoints implements AutoCloseable {
                 }));
   }
 
-  /** The last message has the cursor: who is cut off before it gets the page again. */
+  /**
+   * Only the last message has the cursor, so a client that disconnects earlier gets the page again.
+   */
   private static String messages(ChangePage page) {
     List<String> data =
         page.items().stream()
@@ -200,7 +200,7 @@ final class ChangeEndpoints implements AutoCloseable {
     return String.join("\n", data) + "id: " + page.cursor() + "\n\n";
   }
 
-  /** Lets a caller wait where it takes no place from those who buy. */
+  /** Responds from a virtual thread, so that waiting consumers take no capacity from buyers. */
   private void aside(Exchange exchange, String contentType, Telling telling) {
     if (!waiting.tryAcquire()) {
       throw Problems.overloaded(2).thrown();

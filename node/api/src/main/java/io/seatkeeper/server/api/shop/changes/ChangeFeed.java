@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * cursor from one node is valid on all others. Reads files: not for event loops.
  */
 final class ChangeFeed {
-  /** So many records at most are gone through for one page, wanted or not. */
+  /** The maximum number of records scanned for one page, including those filtered out. */
   private static final int MAX_LOOKED_AT = 50_000;
 
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
@@ -47,13 +47,13 @@ final class ChangeFeed {
     this.mapper = mapper;
   }
 
-  /** Before the first change. */
+  /** Returns the cursor before the first change. */
   ChangeFeedCursor start() {
     return new ChangeFeedCursor(
         incarnation(), Collections.nCopies(shards.ofEvents().size() + 1, Position.START));
   }
 
-  /** After all that this node has. */
+  /** Returns the cursor after everything that this node has applied. */
   ChangeFeedCursor now() {
     List<Position> positions = new ArrayList<>();
     positions.add(Position.before(shards.catalogue().read(ShardView::paperRevision) + 1));
@@ -63,7 +63,7 @@ final class ChangeFeed {
     return new ChangeFeedCursor(incarnation(), positions);
   }
 
-  /** Whether a cursor is of this history. */
+  /** False for a cursor of another cluster, or from before a restore. */
   boolean knows(ChangeFeedCursor cursor) {
     return cursor.incarnation() == incarnation();
   }
@@ -72,9 +72,8 @@ final class ChangeFeed {
     return shards.catalogue().status().incarnation();
   }
 
-  /** The next changes, at most so many. */
   ChangePage read(ChangeFilter filter, ChangeFeedCursor after, int limit) {
-    // Papers first: an event is in its trail before anything is written about it.
+    // Documents first: an event is in its audit log before anything is written about it.
     List<ChangeSource> strands =
         new ArrayList<>(List.of(new DocumentChangeSource(books, index, after.at(0), filter)));
     List<AuditChangeSource> trails = new ArrayList<>();
@@ -119,7 +118,7 @@ final class ChangeFeed {
     return earliest;
   }
 
-  /** An event that came from another shard goes on only when all of it there is told. */
+  /** The changes of a moved event wait until those on its previous shard have been read. */
   private boolean waits(AuditChangeSource trail, List<AuditChangeSource> trails) {
     AuditRecord next = trail.next();
     if (next == null
@@ -132,7 +131,7 @@ final class ChangeFeed {
     if (owed.getAsBoolean()) {
       return true;
     }
-    // This node may not have heard all of the other shard yet.
+    // This node may not have caught up with the other shard yet.
     CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
     return owed.getAsBoolean();
   }

@@ -19,10 +19,10 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
   }
 
   /**
-   * A place in one order of changes; all up to it is told.
+   * A position in one change source. All changes up to it have been read.
    *
-   * @param index of a log entry, or the revision of a paper
-   * @param event the number of an event that the entry changed; 0 for papers
+   * @param index of a log entry, or the revision of a document
+   * @param event the number of an event that the entry changed; 0 for documents
    * @param version of that event, or the number of a scan
    */
   record Position(long index, int event, long version) implements Comparable<Position> {
@@ -33,7 +33,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
             .thenComparingInt(Position::event)
             .thenComparingLong(Position::version);
 
-    /** Behind all that came before an index. */
+    /** Returns the position just before the changes at an index. */
     static Position before(long index) {
       return new Position(index, 0, 0);
     }
@@ -52,7 +52,6 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
     }
   }
 
-  /** Its position in one of the orders of changes. */
   Position at(int strand) {
     return strand < positions.size() ? positions.get(strand) : Position.START;
   }
@@ -64,7 +63,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
         Stream.concat(reached.stream(), positions.stream().skip(reached.size())).toList());
   }
 
-  /** Letters, digits, dots and dashes. */
+  /** Encodes the cursor with letters, digits, dots and dashes. */
   String text() {
     StringBuilder text = new StringBuilder(Long.toUnsignedString(incarnation, RADIX));
     for (Position position : positions) {
@@ -78,9 +77,9 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
   }
 
   /**
-   * Reads what {@link #text} wrote.
+   * Parses the output of {@link #text}.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is nothing of that kind
+   * @throws io.seatkeeper.server.problem.ProblemException if it is malformed
    */
   static ChangeFeedCursor of(String text) {
     String[] parts = text.split("\\.", -1);
@@ -90,7 +89,7 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
         return new ChangeFeedCursor(Long.parseUnsignedLong(parts[0], RADIX), positions);
       }
     } catch (NumberFormatException _) {
-      // Refused like a text without positions.
+      // Rejected like a text without positions.
     }
     throw Problems.invalidQuery(
         "after",

@@ -22,7 +22,6 @@ record ChangeFilter(String workspace, Set<String> events, ChangeTypeFilter types
         && events.stream().anyMatch(each -> EventDirectory.groupOf(each).equals(group));
   }
 
-  /** The same for other types. */
   ChangeFilter of(Set<String> otherTypes) {
     return new ChangeFilter(workspace, events, new ChangeTypeFilter(otherTypes));
   }

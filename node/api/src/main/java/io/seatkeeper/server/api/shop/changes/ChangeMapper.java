@@ -47,7 +47,7 @@ final class ChangeMapper {
     this.auditLog = auditLog;
   }
 
-  /** The event with a number; null when nothing is kept of it. */
+  /** Returns null if nothing is stored about the event any more. */
   @Nullable ChangeFeedEvent event(Shard likely, int number) {
     ChangeFeedEvent known = events.get(number);
     if (known == null) {
@@ -64,7 +64,7 @@ final class ChangeMapper {
     return living == null ? archive.deleted(event, wanted) : living;
   }
 
-  /** A record as a change; null when it is of no type that is wanted. */
+  /** Returns null if the filter excludes the record's type. */
   @Nullable WorkspaceChange of(
       Shard shard, ChangeFeedEvent event, AuditRecord record, ChangeTypeFilter filter) {
     Change change = record.change();
@@ -123,7 +123,7 @@ final class ChangeMapper {
         : order.events().stream().flatMap(number -> Stream.ofNullable(event(shard, number)));
   }
 
-  /** Empty for what concerns operators only. */
+  /** Returns an empty string for changes that concern only operators. */
   private String type(Shard shard, Change change) {
     return switch (change) {
       case OrderChanged order ->
@@ -177,7 +177,7 @@ final class ChangeMapper {
     };
   }
 
-  /** Most orders show that they were never in a state twice; of the others the trail tells. */
+  /** Reads the audit log only for the few orders that can have been in a state twice. */
   private boolean isRepeat(Shard shard, OrderChanged change) {
     OrderView order = order(shard, change, change.order());
     boolean plain =

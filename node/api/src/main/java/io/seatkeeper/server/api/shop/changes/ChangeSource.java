@@ -6,15 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /** An ordered source of changes, from a position up to what this node has applied. */
 interface ChangeSource {
-  /** Nothing comes any more for now. */
+  /** There is no further change for now. */
   long NEVER = Long.MAX_VALUE;
 
-  /** When the next change happened; {@link #NEVER} when there is none. */
+  /** Returns the time of the next change, or {@link #NEVER}. */
   long nextWallMillis();
 
-  /** Goes past the next change; null when it is none of those that are wanted. */
+  /** Consumes the next change; returns null if it is filtered out. */
   @Nullable WorkspaceChange take();
 
-  /** How far it has come. */
   Position position();
 }

@@ -11,7 +11,7 @@ record ChangeTypeFilter(Set<String> wanted) {
   /** Sent to every webhook after a restore, whatever it subscribes to. */
   static final String RESTORED = "workspace.restored";
 
-  /** Every type. Programs rely on these words: add to them, and change none. */
+  /** Clients rely on these names: add to them, but change none. */
   static final List<String> ALL =
       List.of(
           "order.opened",
@@ -50,11 +50,10 @@ record ChangeTypeFilter(Set<String> wanted) {
           "scan.undone");
 
   /**
-   * The types that words stand for, such as {@code order.paid}, or {@code order} for all of orders.
-   * No words stand for all but holds and waiting lists, which can change thousands of times a
-   * second.
+   * Parses types such as {@code order.paid}, and prefixes such as {@code order}. An empty list
+   * selects all but holds and waiting lists, which can change thousands of times a second.
    *
-   * @param refusal makes the problem of a sentence about a word that stands for none
+   * @param refusal creates the problem for an unknown type from its message
    */
   static ChangeTypeFilter of(List<String> words, Function<String, Problem> refusal) {
     Set<String> wanted = new HashSet<>();

@@ -38,7 +38,6 @@ public final class ChangesFeature extends ApiFeature {
     schedule(dispatcher::start);
   }
 
-  /** Gives the live workspace the webhooks of the trial. */
   public void carryOver(String trial, String live) throws InterruptedException {
     webhooks.carryOver(trial, live);
   }

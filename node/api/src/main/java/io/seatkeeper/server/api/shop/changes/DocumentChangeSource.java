@@ -45,7 +45,6 @@ final class DocumentChangeSource implements ChangeSource {
       new PriorityQueue<>(Comparator.comparing(Entry::position));
   private Position position;
 
-  /** Where such papers are. */
   record Books(Shard catalogue, EventDirectory events) {
     List<String> folders() {
       return List.of(
@@ -183,7 +182,7 @@ final class DocumentChangeSource implements ChangeSource {
             });
   }
 
-  /** A scan names its order by a hash: that is found among those who have the place. */
+  /** A scan has only a hash of its order, which is matched against the owners of the place. */
   private static ChangeData scanned(ShardView view, EventView event, Stored stored) {
     int object = stored.scan().object();
     Stream<String> owners =

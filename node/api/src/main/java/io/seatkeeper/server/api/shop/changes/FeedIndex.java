@@ -57,7 +57,7 @@ final class FeedIndex {
   }
 
   /**
-   * @param folders of the documents that have changes
+   * @param folders the name prefixes of the documents that produce changes
    */
   FeedIndex(ReadModel readModel, ShardRouter shards, List<String> folders) {
     this.database = readModel.database("feed");
@@ -89,7 +89,7 @@ final class FeedIndex {
     return new Spans(shard.name(), index);
   }
 
-  /** A folder's documents that have changes at a revision or later. */
+  /** The documents with a prefix that have changes at a revision or later. */
   Spans documents(String workspace, String folder, long revision) {
     return new Spans(source(workspace, folder), revision);
   }

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class WebhookBodies {
   private WebhookBodies() {}
 
-  /** An address that is told of changes. */
   @Json
   @ApiDoc
   public record NewWebhook(
@@ -32,7 +31,6 @@ public final class WebhookBodies {
       @ApiDoc("Whether delivery is paused. Changes are queued in the meantime.")
           @Nullable Boolean paused) {}
 
-  /** A webhook, and how its deliveries go. */
   @Json
   @ResponseSchema
   public record Webhook(
@@ -52,12 +50,10 @@ public final class WebhookBodies {
                   + " first.")
           List<Delivery> deliveries) {}
 
-  /** The webhooks of a workspace. */
   @Json
   @ResponseSchema
   public record WebhookList(@ApiDoc("The webhooks, sorted by name.") List<Webhook> items) {}
 
-  /** A change on its way to a webhook. */
   @Json
   @ResponseSchema(as = "WebhookDelivery")
   public record Delivery(
@@ -76,7 +72,6 @@ public final class WebhookBodies {
               format = "date-time")
           @Nullable String nextAt) {}
 
-  /** A request to replace a webhook's secret. */
   @Json
   @ApiDoc
   public record SecretRotation(
@@ -86,7 +81,6 @@ public final class WebhookBodies {
           @FieldLimits(most = 168)
           @Nullable Integer overlapHours) {}
 
-  /** A webhook's new secret. */
   @Json
   @ResponseSchema
   public record RotatedSecret(
@@ -94,7 +88,6 @@ public final class WebhookBodies {
       @ApiDoc(value = "When the previous secret stops signing.", format = "date-time")
           String previousSecretExpiresAt) {}
 
-  /** A delivery to be made once more. */
   @Json
   @ApiDoc
   public record Redelivery(

@@ -21,10 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Delivers one webhook's changes in a loop while this node leads the catalogue. */
 final class WebhookDeliveryLoop {
-  /** A cursor that only passed what nobody wants is worth an entry in the log that seldom. */
+  /**
+   * The interval for storing a cursor that has only skipped filtered changes; each costs a log
+   * entry.
+   */
   private static final long STORE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
 
-  /** After a restore, logs may stand at moments that are some time apart. */
+  /** After a restore, the logs may end at somewhat different times. */
   private static final long OVERLAP_MILLIS = Duration.ofHours(1).toMillis();
 
   /** In Standard Webhooks, the receiver wants no more deliveries. */
@@ -37,12 +40,14 @@ final class WebhookDeliveryLoop {
   private final BackgroundBudget.Share budget;
   private volatile long caughtUpNanos;
 
-  /** The stored cursor, and where this node has come to from it without finding anything. */
+  /** The stored cursor, and the one that this node has reached from it without finding a change. */
   private String stored = "";
 
   private String passed = "";
 
-  /** The outcome of a round that a full document store refused. Nothing is sent until it is in. */
+  /**
+   * The outcome of a round that a full document store rejected. Nothing is sent until it is saved.
+   */
   private @Nullable UnaryOperator<WebhookProgress> unsaved;
 
   WebhookDeliveryLoop(
@@ -64,7 +69,7 @@ final class WebhookDeliveryLoop {
     return Duration.ofNanos(time.nanos() - caughtUpNanos).toSeconds();
   }
 
-  /** Sends what is due and what is new; says whether there may be more at once. */
+  /** Sends due retries and new changes; returns whether more may be ready immediately. */
   boolean goRound(Kept<Hook> hook) throws InterruptedException {
     if (unsaved != null) {
       save(hook, unsaved);
@@ -119,7 +124,7 @@ final class WebhookDeliveryLoop {
     if (tried == null) {
       return true;
     }
-    // Where another node has gone on meanwhile, its word stands.
+    // If another node has advanced meanwhile, its progress wins.
     save(
         hook,
         now ->
@@ -144,7 +149,10 @@ final class WebhookDeliveryLoop {
     }
   }
 
-  /** Adds new changes to a round's parcels, as far as the round and their retry queue have room. */
+  /**
+   * Adds new changes to a round's deliveries, up to the capacity of the round and their retry
+   * queue.
+   */
   private ChangePage read(
       ChangeFilter filter, String cursor, WebhookProgress progress, List<Parcel> parcels) {
     int room = Math.min(progress.batch() - parcels.size(), progress.room(filter.types().wanted()));

@@ -57,15 +57,15 @@ final class WebhookDispatcher implements AutoCloseable {
     this.budget = budget;
     metricRegistry.gauge(
         "webhook.lag.seconds",
-        "How long the slowest webhook has been behind the change feed, on the node that sends them",
+        "Lag of the slowest webhook behind the change feed, on the sending node",
         () -> lagSeconds);
     metricRegistry.gauge(
         "webhook.waiting",
-        "Changes that a webhook has not taken, on the node that sends them",
+        "Webhook deliveries awaiting a retry, on the sending node",
         () -> waiting);
     metricRegistry.counter(
         "webhook.failed",
-        "Attempts that a webhook's address did not answer with success",
+        "Failed webhook delivery attempts",
         failed::sum);
   }
 

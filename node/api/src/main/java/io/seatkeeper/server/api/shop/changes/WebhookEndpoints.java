@@ -44,7 +44,7 @@ final class WebhookEndpoints {
   private static final int MOST = 20;
   private static final String ONE = "/v1/webhooks/{webhook}";
 
-  /** Clocks of nodes may differ by that much. */
+  /** The tolerated clock skew between nodes. */
   private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
 
   private final TimeSource time;

@@ -46,7 +46,7 @@ record WebhookProgress(
   /** Statuses that say that the address is down or busy, and nothing about the change. */
   private static final Set<Integer> OUTAGES = Set.of(408, 429, 502, 503, 504);
 
-  /** With so many in a retry queue, further changes stay in their trails. */
+  /** The capacity of a retry queue. Further changes stay in the change feed. */
   static final int MAX_WAITING = 100;
 
   private static final int KEPT_DELIVERED = 20;
@@ -57,11 +57,11 @@ record WebhookProgress(
   private static final long PROBE_MILLIS = Duration.ofSeconds(30).toMillis();
 
   /**
-   * A change that was sent.
+   * The delivery of one change.
    *
-   * @param nextMillis when it is sent again; 0 for never
-   * @param hurried whether its pause was cut short once, because the address was back
-   * @param throttled whether the receiver asked for a pause: nothing is sent before this is due
+   * @param nextMillis the time of the next attempt; 0 for none
+   * @param hurried whether its delay was already cut short once, because the receiver recovered
+   * @param throttled whether the receiver requested a pause: nothing is sent before this is due
    */
   @Json
   record Parcel(
@@ -86,7 +86,6 @@ record WebhookProgress(
       return new Receipt(status, fault).isDelivered();
     }
 
-    /** After one more attempt. */
     Parcel tried(Receipt receipt, long nowMillis) {
       long first = attempts == 0 || !waits() ? nowMillis : firstMillis;
       long pause = RETRIES.delay(attempts + 1, receipt.retryAfter()).toMillis();
@@ -149,14 +148,17 @@ record WebhookProgress(
     return new WebhookProgress(start.text(), sinceMillis, failures, queued, Map.of());
   }
 
-  /** When the last change happened that it has come to; not before its beginning. */
+  /** Returns the time of the latest delivery's change, or the start time if there is none. */
   long reachedMillis() {
     return parcels.isEmpty()
         ? fromMillis
         : Instant.parse(parcels.getLast().change.timestamp()).toEpochMilli();
   }
 
-  /** Scans tell the time of a phone, which may have been without a network for long. */
+  /**
+   * Scans are always included: they carry the time of a scanner that may have been offline for
+   * long.
+   */
   boolean isFor(WorkspaceChange change) {
     return change.type().startsWith("scan.")
         || Instant.parse(change.timestamp()).toEpochMilli() >= fromMillis;
@@ -171,13 +173,12 @@ record WebhookProgress(
     return parcels.stream().anyMatch(each -> each.throttled && each.nextMillis > nowMillis);
   }
 
-  /** Ends that pause. */
   WebhookProgress unthrottled() {
     List<Parcel> freed = parcels.stream().map(Parcel::unthrottled).toList();
     return new WebhookProgress(cursor, fromMillis, failures, freed, deferred);
   }
 
-  /** How many changes go out in one round: an address that fails is not flooded. */
+  /** Smaller after a failure, so that a failing receiver is not flooded. */
   int batch() {
     return failures == 0 ? MAX_WAITING : WebhookClient.AT_ONCE;
   }
@@ -194,8 +195,8 @@ record WebhookProgress(
   }
 
   /**
-   * Gives up what is not wanted any more. If the main retry queue is full, defers the types that
-   * were rejected.
+   * Abandons deliveries that the filter no longer matches. If the main retry queue is full, defers
+   * the types that were rejected.
    */
   WebhookProgress unblocked(ChangeFilter filter) {
     Set<String> wanted = filter.types().wanted();
@@ -214,8 +215,8 @@ record WebhookProgress(
   }
 
   /**
-   * What is to be sent again now. While new changes cannot ask whether the address is back, an old
-   * one does.
+   * Returns the deliveries to retry now. While a full queue blocks new changes, an old one probes
+   * whether the receiver has recovered.
    */
   List<Parcel> due(long nowMillis) {
     List<Parcel> waiting = waiting();
@@ -229,7 +230,6 @@ record WebhookProgress(
         : due;
   }
 
-  /** After a round of attempts. */
   WebhookProgress after(List<Parcel> tried, String newCursor, Map<String, String> newDeferred) {
     SequencedMap<String, Parcel> all = new LinkedHashMap<>();
     parcels.forEach(each -> all.put(each.change.id(), each));

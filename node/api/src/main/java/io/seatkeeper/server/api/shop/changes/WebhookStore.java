@@ -63,9 +63,9 @@ public final class WebhookStore {
   final DocumentStore<WebhookProgress> progress;
 
   /**
-   * A webhook as it is kept.
+   * A stored webhook.
    *
-   * @param salt makes its secret one of its own, also when it has the name of an earlier one
+   * @param salt makes its secret unique, even if it reuses the name of an earlier webhook
    * @param previous the secret before the last rotation; null if there was none
    */
   @io.avaje.jsonb.Json
@@ -97,7 +97,7 @@ public final class WebhookStore {
     this.progress = stores.of(DELIVERIES);
   }
 
-  /** It follows from the workspace's secret: nothing more has to be kept safe. */
+  /** Derived from the workspace's secret, so that no further secret has to be stored. */
   WebhookSecret secret(String workspace, Hook hook) {
     WorkspaceView view =
         catalogue.read(ShardView::workspaces).stream()
@@ -122,7 +122,6 @@ public final class WebhookStore {
             Rejection.PAPER_CHANGED);
   }
 
-  /** Sends a change once. */
   Parcel send(Hook hook, WebhookSecret secret, Parcel parcel) throws InterruptedException {
     byte[] body = Json.type(WorkspaceChange.class).toJsonBytes(parcel.change());
     return parcel.tried(
@@ -130,9 +129,9 @@ public final class WebhookStore {
   }
 
   /**
-   * Notes something in a webhook's progress, on top of whatever others note at the same time.
+   * Updates a webhook's progress, retrying after concurrent updates.
    *
-   * @param change gives the same progress to note nothing
+   * @param change returns an equal value to store nothing
    */
   void note(Kept<Hook> hook, UnaryOperator<WebhookProgress> change) throws InterruptedException {
     while (true) {

@@ -63,7 +63,6 @@ public final class AddressLimit {
     this.retention = retention;
   }
 
-  /** Those of some events of a group that have a purchase limit. */
   static List<Limited> limited(EventMetadata near, List<Integer> events) {
     return near.shard()
         .read(
@@ -126,7 +125,7 @@ public final class AddressLimit {
         .thrown();
   }
 
-  /** The people in an address's orders. */
+  /** Returns the number of people in an address's orders. */
   int used(EventMetadata near, Limited event, String mail) {
     return peopleIn(people.records(near.workspace(), KIND, prefix(near, event, mail)), event);
   }
@@ -166,7 +165,10 @@ public final class AddressLimit {
     }
   }
 
-  /** The address for which an order counts, given the one that its buyer has. */
+  /**
+   * Returns the address that an order counts towards: the buyer's, or else the one that was
+   * removed.
+   */
   String counted(String workspace, String reference, String mail) {
     PersonalDataRecord removed =
         mail.isEmpty() ? people.record(workspace, KIND, REMOVED + reference) : null;

@@ -153,7 +153,7 @@ public final class CheckoutGuard {
     }
   }
 
-  /** Erases that an address has placed an order. */
+  /** Erases the record that an address has placed an order. */
   public void forget(String workspace, String reference, String mail) throws InterruptedException {
     limit.forget(workspace, reference, limit.counted(workspace, reference, mail));
   }

@@ -83,7 +83,7 @@ public final class MarketingConsents {
     this.texts = texts;
   }
 
-  /** When an order's buyer consented; null if not. */
+  /** Returns the time at which an order's buyer consented; null without a consent. */
   public @Nullable String givenAt(String workspace, String group, String order) {
     Consent consent = find(workspace, group, order);
     return consent == null ? null : consent.givenAt;
@@ -138,7 +138,6 @@ public final class MarketingConsents {
     return new EmailTexts(texts, language).marketingConsent(profiles.letterhead(workspace).name());
   }
 
-  /** Forgets the consent of one order, if it has one. */
   public void forget(String workspace, String group, String order) throws InterruptedException {
     if (find(workspace, group, order) != null) {
       people.change(
@@ -148,7 +147,7 @@ public final class MarketingConsents {
     }
   }
 
-  /** Forgets all consents of an address, and returns how many there were. */
+  /** Erases all consents of an address, and returns their number. */
   int withdraw(String workspace, String mail) throws InterruptedException {
     List<PersonalDataChange> removals =
         people.index().about(workspace, mail).stream()

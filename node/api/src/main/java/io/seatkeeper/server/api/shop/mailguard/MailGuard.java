@@ -92,14 +92,15 @@ public final class MailGuard {
     }
   }
 
-  /** Counts the address of an unpaid order when it is mailed: a checkout is never refused. */
+  /**
+   * Counts the address of an unpaid order at sending time, so that a checkout is never rejected.
+   */
   public boolean permits(String network, String address, EventMetadata event) {
     return allowances.take(
             limits(network, event, null), MailAddress.mailbox(address), true, time.millis())
         == 0;
   }
 
-  /** The owner of an address has confirmed it. */
   public void confirmed(@Nullable String network, String address, EventMetadata event) {
     if (network != null) {
       allowances.giveBack(

@@ -69,7 +69,7 @@ public final class AbandonedMails {
     return true;
   }
 
-  /** Forgets what a buyer was told about a later sale that will not be applied. */
+  /** Removes the record of a buyer's emails about a later sale that will not be applied. */
   public void forget(String workspace, LaterSale sale) throws InterruptedException {
     LaterOrder later = sale.order();
     while (later != null) {

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * Emails to people other than an order's buyer. They share the outbox; later features word them.
  */
 public final class ContactMails {
-  /** Begins the kind of every such email. */
+  /** The prefix of the kind of every such email. */
   public static final String KIND = QueuedEmail.TO_CONTACT;
 
-  /** Ends the kind of an email that an outsider can request. */
+  /** The suffix of the kind of an email that an outsider can request. */
   public static final String REQUESTED = "-link";
 
   private final Map<String, Writer> writers = new ConcurrentHashMap<>();
@@ -48,7 +48,7 @@ public final class ContactMails {
   public record Draft(
       String to, EmailTexts words, String subject, EmailBody body, @Nullable String limit) {}
 
-  /** Words an email when it is sent. */
+  /** Composes an email at sending time. */
   @FunctionalInterface
   public interface Writer {
     /** Null if it is no longer needed. */

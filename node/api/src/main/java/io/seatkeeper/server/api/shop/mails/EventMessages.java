@@ -42,7 +42,7 @@ public final class EventMessages {
           Archiving.WITH_EVENT,
           QuotaClass.NORMAL);
 
-  /** Begins the kind of a message's emails; its id follows. */
+  /** The kind of a message's emails is this prefix and its id. */
   private static final String KIND = "message-";
 
   private static final Pattern BLANK_LINE = Pattern.compile("\\n\\s*\\n");

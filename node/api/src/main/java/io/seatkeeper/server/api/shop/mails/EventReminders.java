@@ -56,7 +56,7 @@ public final class EventReminders {
   private final DocumentStore<Reminder> own;
 
   /**
-   * @param own the hours of shows that have some of their own, by the keys of their events
+   * @param own per-event overrides of the workspace's setting, by event key
    */
   public EventReminders(
       EventDirectory events,
@@ -75,7 +75,7 @@ public final class EventReminders {
     this.own = own;
   }
 
-  /** How many hours before shows their buyers are reminded; 0 for not at all. */
+  /** Returns the workspace's lead time for reminders; 0 if they are off. */
   int hours(String workspace) {
     PersonalDataRecord record = people.record(workspace, KIND, KEY);
     return record == null ? 0 : KIND.parse(record).hours();
@@ -85,13 +85,12 @@ public final class EventReminders {
     people.store(workspace, KIND, KEY, PersonalDataChange.ANY_REVISION, Long.MAX_VALUE, reminder);
   }
 
-  /** The hours that count for one show. */
+  /** Returns an event's override, or else the workspace's setting. */
   int hours(EventMetadata metadata) {
     DocumentStore.Kept<Reminder> its = own.of(metadata.workspace(), metadata.key());
     return its.revision() == 0 ? hours(metadata.workspace()) : its.record().hours();
   }
 
-  /** Whether a show has hours of its own. */
   boolean hasOwn(EventMetadata metadata) {
     return own.of(metadata.workspace(), metadata.key()).revision() != 0;
   }
@@ -100,12 +99,11 @@ public final class EventReminders {
     own.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, reminder);
   }
 
-  /** From now on the hours of all shows count for this one, too. */
   void forgetHours(EventMetadata metadata) throws InterruptedException {
     own.forget(metadata.workspace(), metadata.key());
   }
 
-  /** Writes to the buyers of the shows that begin soon, once for each beginning. */
+  /** Queues reminders for the events that start soon, once per start time. */
   void look() throws InterruptedException {
     Instant now = time.instant();
     for (DocumentStore.Kept<Show> show : schedule.notEnded(now)) {
@@ -140,7 +138,7 @@ public final class EventReminders {
     }
   }
 
-  /** Whoever has just got the tickets needs no reminder. */
+  /** A buyer who has just received the tickets needs no reminder. */
   private static boolean hadTicketsBefore(Instant moment, Buyer buyer) {
     BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
     return tickets == null || Instant.parse(tickets.at()).isBefore(moment);

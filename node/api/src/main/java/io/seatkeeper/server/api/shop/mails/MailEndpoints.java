@@ -104,7 +104,7 @@ public final class MailEndpoints {
     return answer(service.writeToAll(metadata, kind, leastNumber(metadata, kind), _ -> true));
   }
 
-  /** Each change of a show is told once, also when somebody asks for it again. */
+  /** Each revision of the event's details is announced once, even if the request is repeated. */
   private long leastNumber(EventMetadata metadata, String kind) {
     return kind.equals(NotificationService.CHANGED)
         ? Math.max(1, shows.of(metadata.workspace(), metadata.key()).revision())

@@ -9,27 +9,27 @@ final class MailMetrics {
   static void watch(MetricRegistry metricRegistry, OutboxSender outboxSender) {
     OutboxListing listing = outboxSender.listing();
     metricRegistry.gauge(
-        "mail.waiting", "Mails to buyers that wait, on the node that sends them", listing::waiting);
+        "mail.waiting", "Emails in the outbox, on the sending node", listing::waiting);
     metricRegistry.gauge(
         "mail.waiting.seconds",
-        "How long the oldest of them has waited that the mail server has not refused",
+        "Age of the oldest queued email that is not deferred",
         listing::waitingSeconds);
     metricRegistry.gauge(
         "mail.put.off",
-        "Mails that wait because the mail server refuses them for now, each for itself",
+        "Emails deferred individually after a temporary rejection",
         listing::deferred);
     metricRegistry.gauge(
         "mail.throttled",
         "1 while the mail provider's quota or rate limit pauses the outbox",
         () -> outboxSender.isThrottled() ? 1 : 0);
-    metricRegistry.counter("mail.sent", "Mails that the mail server has taken", outboxSender::sent);
+    metricRegistry.counter("mail.sent", "Emails accepted by the mail server", outboxSender::sent);
     metricRegistry.counter(
         "mail.refused",
-        "Mails whose address the mail server refused for good",
+        "Emails permanently rejected by the mail server",
         outboxSender::refused);
     metricRegistry.counter(
         "mail.too.many",
-        "Mails that were dropped because too many went to their address, or about their order",
+        "Emails dropped by the per-address or per-order rate limit",
         outboxSender::tooMany);
   }
 }

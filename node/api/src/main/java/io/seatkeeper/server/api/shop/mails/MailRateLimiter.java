@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * records.
  */
 final class MailRateLimiter {
-  /** Far more than somebody needs who orders for several groups. */
+  /** Far more than a buyer needs, even one who orders for several groups. */
   static final int MAX_AN_HOUR = 10;
 
   static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
@@ -26,9 +26,9 @@ final class MailRateLimiter {
   private long tidiedWallMillis;
 
   /**
-   * A mail that was counted.
+   * A counted email.
    *
-   * @param mail tells it from others, and is the same when it is tried again
+   * @param mail its identity, which is stable across retries
    */
   private record Counted(String mail, long wallMillis) {
     boolean isOver(long nowWallMillis) {
@@ -36,20 +36,19 @@ final class MailRateLimiter {
     }
   }
 
-  /** What a mail about an order counts for, whoever gets it. */
   static String ofOrder(String group, String order) {
     return order + "/" + group;
   }
 
-  /** What a mail to an address counts for; what follows a plus reaches the same person. */
+  /** Addresses that differ only after a plus sign reach the same person, and share a key. */
   static String ofAddress(String mail) {
     return MailAddress.mailbox(mail);
   }
 
   /**
-   * Counts a mail, unless there were too many.
+   * Counts an email, unless a limit is reached.
    *
-   * @param counts all that it counts for; nothing for mails without a limit
+   * @param counts the keys of its limits; empty for an unlimited email
    * @return whether it may be sent
    */
   synchronized boolean permits(List<String> counts, String mail, long nowWallMillis) {
@@ -78,12 +77,11 @@ final class MailRateLimiter {
     lately.computeIfAbsent(name, _ -> new ArrayList<>()).add(mail);
   }
 
-  /** Forgets what another time of sending has left. */
   synchronized void clear() {
     lately.clear();
   }
 
-  /** Counts what another node has sent to a buyer, as far as it was noted. */
+  /** Counts the emails that another node has sent, as far as the buyer's record lists them. */
   synchronized void learn(String group, Buyer buyer) {
     for (BuyerMail mail : buyer.unconfirmed() ? buyer.mails() : List.<BuyerMail>of()) {
       if (mail.state().equals(BuyerMail.SENT)) {

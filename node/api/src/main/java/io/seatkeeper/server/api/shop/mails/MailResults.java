@@ -18,7 +18,7 @@ final class MailResults {
   private final List<Result> unrecorded = new ArrayList<>();
 
   /**
-   * @param recorded is told of each result once it is in the log
+   * @param recorded receives each result once it is in the log
    */
   MailResults(MailOutbox outbox, Consumer<Result> recorded) {
     this.outbox = outbox;

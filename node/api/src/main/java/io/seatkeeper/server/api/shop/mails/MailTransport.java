@@ -16,7 +16,6 @@ final class MailTransport implements AutoCloseable {
   private @Nullable Way way;
   private boolean closed;
 
-  /** A server with the writer for its sender and pages. */
   record Way(MailSettings settings, OrderEmailComposer writer, SmtpClient server) {}
 
   MailTransport(
@@ -25,7 +24,7 @@ final class MailTransport implements AutoCloseable {
     this.writers = writers;
   }
 
-  /** Null where there is no server. A letter on its way to one that is replaced goes again. */
+  /** Returns null without a mail server. An email in flight to a replaced server is sent again. */
   synchronized @Nullable Way way() {
     MailSettings settings = closed ? null : activeMailServer.settings();
     if (way != null && !way.settings.equals(settings)) {

@@ -37,9 +37,7 @@ public final class MailsFeature extends ApiFeature {
   private final ContactMails contactMails = new ContactMails();
 
   /**
-   * The part that sends mails.
-   *
-   * @param handover how long a node that begins to send mail leaves it to the one before
+   * @param handover how long a new sending node waits for the previous one to finish
    */
   public MailsFeature(
       ApiContext context,

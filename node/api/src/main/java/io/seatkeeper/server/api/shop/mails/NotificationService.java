@@ -49,7 +49,7 @@ public final class NotificationService {
   /** An older change is not announced: it may be from before an upgrade added its email. */
   public static final Duration NEWS = Duration.ofDays(7);
 
-  /** So many buyers are told of in one entry of the log. */
+  /** Buyers per log entry. */
   static final int BATCH = 100;
 
   private final OrderService orders;
@@ -62,7 +62,7 @@ public final class NotificationService {
   private final TicketPlaceLookup places;
 
   /**
-   * @param server the mail server; without one nothing waits for it
+   * @param server without a mail server, no emails are queued
    */
   public NotificationService(
       OrderService orders,
@@ -83,13 +83,12 @@ public final class NotificationService {
     this.server = server;
   }
 
-  /** Whether buyers get mail. */
   public boolean sends() {
     return server.sends();
   }
 
   /**
-   * Refuses what needs a mail server.
+   * Rejects a request that needs a mail server.
    *
    * @throws ProblemException when this node has none
    */
@@ -103,12 +102,12 @@ public final class NotificationService {
     }
   }
 
-  /** Has the buyer of an order get what its state calls for, once. */
+  /** Queues the email that an order's state calls for, once. */
   public void look(Found found) throws InterruptedException {
     look(List.of(found));
   }
 
-  /** The same for up to {@link #BATCH} orders, in one log entry. */
+  /** Handles up to {@link #BATCH} orders in one log entry. */
   void look(List<Found> orders) throws InterruptedException {
     if (!sends()) {
       return;
@@ -145,18 +144,17 @@ public final class NotificationService {
         : Stream.of(addition(found, kept, due.kind(), due.number()));
   }
 
-  /** What is noted at a buyer who is to get no tickets by mail, but later news. */
+  /** Returns the marker for a buyer who gets no ticket email, but does get later ones. */
   public static BuyerMail ticketsHeldBack(Instant now) {
     return new BuyerMail(TICKETS, 0, BuyerMail.DROPPED, now.toString(), "");
   }
 
-  /** Whether that is what a buyer has. */
   public static boolean areTicketsHeldBack(Buyer buyer) {
     BuyerMail tickets = buyer.mail(TICKETS);
     return tickets != null && tickets.number() == 0;
   }
 
-  /** Has the buyer of an order get its tickets after all. */
+  /** Queues the ticket email, even if it was held back. */
   public void sendTickets(Found found) throws InterruptedException {
     var _ = write(found, TICKETS, 1);
   }
@@ -167,10 +165,10 @@ public final class NotificationService {
   }
 
   /**
-   * Has the buyer of an order get a mail, also when there was one of the kind.
+   * Queues an email to an order's buyer, even if one of that kind was sent before.
    *
-   * @param least the least number that it may have
-   * @return false when there is no address to write to
+   * @param least the lowest number that the email may have
+   * @return false if the buyer has no address
    */
   boolean write(Found found, String kind, long least) throws InterruptedException {
     while (true) {
@@ -188,12 +186,12 @@ public final class NotificationService {
   }
 
   /**
-   * Has everybody with tickets of an event get a mail, who did not get it before. Buyers who are to
-   * pay later hear of changes, too.
+   * Queues an email to every ticket holder of an event who has not had it. Buyers who pay later are
+   * notified of changes too.
    *
-   * @param number tells it from others of its kind
-   * @param wanted leaves out who needs none
-   * @return how many have got it, before or now
+   * @param number distinguishes it from other emails of its kind
+   * @param wanted excludes buyers who need none
+   * @return the number of recipients, including earlier ones
    */
   int writeToAll(EventMetadata metadata, String kind, long number, Predicate<Buyer> wanted)
       throws InterruptedException {
@@ -332,8 +330,8 @@ public final class NotificationService {
   }
 
   /**
-   * A restore takes the revisions that number changes back, but not what buyers were sent. A
-   * reminder's number is the time of its event.
+   * A restore rolls back the revisions that number change emails, but not the record of sent
+   * emails. A reminder's number is the time of its event.
    */
   private boolean isSent(BuyerMail before, long number) {
     return abandoned.includes(before)
@@ -356,7 +354,7 @@ public final class NotificationService {
     }
   }
 
-  /** Writes to some buyers, one by one where some of them were changed meanwhile. */
+  /** Queues and clears a batch; one by one if a buyer was modified concurrently. */
   private void send(List<Found> found, List<Kept> batch, String kind, long number)
       throws InterruptedException {
     if (!batch.isEmpty() && !announce(found.getFirst(), batch, kind, number)) {
@@ -373,7 +371,7 @@ public final class NotificationService {
     return mail.queue(buyers.stream().map(kept -> addition(found, kept, kind, number)).toList());
   }
 
-  /** Whoever gets mail has bought, and is kept for as long as buyers are. */
+  /** The recipient of an email has bought, and gets the full retention period. */
   private Addition addition(Found found, Kept kept, String kind, long number) {
     String workspace = found.event().workspace();
     Kept longer =

@@ -119,7 +119,7 @@ public final class OrderEmailComposer {
         : new Envelope(kept.buyer().mail(), counts(found, waiting, kept.buyer()));
   }
 
-  /** The mail; null when nobody needs it any more. */
+  /** Returns null if the email is no longer needed. */
   @Nullable EmailMessage write(Waiting waiting) {
     EmailMessage email =
         ContactMails.isToContact(waiting) ? contacts.write(waiting, settings) : worded(waiting);
@@ -174,7 +174,10 @@ public final class OrderEmailComposer {
         counts(found, waiting, buyer));
   }
 
-  /** Who pays, pays for the mail, too; nobody does in a test workspace. */
+  /**
+   * A payment exempts an email from the limit by address, except in a test workspace, where it
+   * costs nothing.
+   */
   private static List<String> counts(OrderService.Found found, Waiting waiting, Buyer buyer) {
     String order = MailRateLimiter.ofOrder(waiting.group(), buyer.order());
     if (!buyer.unconfirmed() || OrderNotificationRule.isNotice(waiting.mail().kind())) {
@@ -185,14 +188,14 @@ public final class OrderEmailComposer {
         : List.of(order);
   }
 
-  /** The order; null when its event is forgotten. */
+  /** Returns null if the order's event was purged. */
   private OrderService.@Nullable Found find(String workspace, QueuedEmail queuedEmail) {
     return orders.findOrNull(workspace, queuedEmail.event(), queuedEmail.order());
   }
 
   /**
-   * The same whenever a mail is sent again: readers then show it once. Different after a restore,
-   * which can give a number twice.
+   * Stable across retries, so that mail clients show the email once. Differs after a restore, which
+   * can reuse a number.
    */
   private String messageId(Waiting waiting, OrderKeys keys) {
     QueuedEmail queuedEmail = waiting.mail();
@@ -208,8 +211,8 @@ public final class OrderEmailComposer {
   }
 
   /**
-   * Asks whether an address is the buyer's. It goes to addresses that anybody has typed, and so has
-   * nothing else that they typed; null when nobody needs to know any more.
+   * Composes the request to confirm an address; null if it is no longer needed. Anybody can have
+   * entered the address, so it contains no other user input.
    */
   private @Nullable EmailDraft confirmation(
       OrderService.Found found, Buyer buyer, EmailTexts emailTexts) {
@@ -220,7 +223,7 @@ public final class OrderEmailComposer {
     }
     Order document = found.document(settings.pages());
     String code = found.keys().mailCode(found.event().group(), order.reference(), buyer.mail());
-    // Behind the hash it is in no log, and no program that looks at links confirms anything.
+    // In the URL fragment, the code is not logged, and link scanners cannot confirm with it.
     String page = document.url() + "#mail=" + code;
     EmailBody body =
         new EmailBody()

@@ -31,16 +31,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * looked up, so neither its content nor its timing reveals whether the buyer exists.
  */
 public final class OrderLinkRecovery {
-  /** An address gets no second mail in that time, however often somebody asks. */
+  /** The minimum interval between two such emails to one address. */
   static final Duration PAUSE = Duration.ofMinutes(10);
 
-  /** More than a buyer has; mail servers refuse large mails. */
+  /** More than a buyer has; mail servers reject large emails. */
   private static final int MAX_LINKS = 100;
 
   private static final long EVERY_MILLIS = 1000;
   private static final int MAX_ASKED = 1000;
 
-  /** So long it is tried again while the log of personal data takes nothing. */
+  /** The time for which a request is retried while the personal data log rejects writes. */
   private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final TimeSource time;
@@ -50,7 +50,7 @@ public final class OrderLinkRecovery {
   private final MailOutbox mail;
   private final ContactMails contacts;
 
-  /** Addresses that somebody has asked about, and since when. */
+  /** The time of each pending request, by address. */
   private final Map<String, Long> asked = new ConcurrentHashMap<>();
 
   public OrderLinkRecovery(
@@ -75,7 +75,7 @@ public final class OrderLinkRecovery {
     return PeriodicTask.every(scheduler, EVERY_MILLIS, "lost-orders", this::look);
   }
 
-  /** Has an address get its links shortly; false when too many others wait for theirs. */
+  /** Schedules the email to an address; returns false if too many requests are pending. */
   public boolean ask(String address) {
     if (asked.size() >= MAX_ASKED) {
       return false;
@@ -104,9 +104,9 @@ public final class OrderLinkRecovery {
   }
 
   /**
-   * Writes to one address; the mail is noted at its newest order.
+   * Queues the email to one address, and records it on the newest order.
    *
-   * @return false when that was changed meanwhile, and nothing was done
+   * @return false if that buyer was modified concurrently, and nothing was queued
    */
   private boolean write(String workspace, List<Kept> buyers) throws InterruptedException {
     Instant lately = time.instant().minus(PAUSE);
@@ -140,7 +140,7 @@ public final class OrderLinkRecovery {
         .toList();
   }
 
-  /** The order of a buyer; nothing when it is forgotten, or was never bought. */
+  /** Empty if the order was purged, or never bought. */
   private Optional<Lost> find(OrderKeys keys, Kept kept) {
     Buyer buyer = kept.buyer();
     try {

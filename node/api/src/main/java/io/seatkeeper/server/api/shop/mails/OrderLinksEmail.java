@@ -35,7 +35,7 @@ public final class OrderLinksEmail {
     this.settings = settings;
   }
 
-  /** The mail; null when there is no order any more. */
+  /** Returns null if the address has no orders any more. */
   @Nullable EmailMessage write(
       Waiting waiting, Buyer buyer, Function<OrderKeys, String> messageId) {
     List<Lost> orders = lost.of(waiting.workspace(), buyer.mail());

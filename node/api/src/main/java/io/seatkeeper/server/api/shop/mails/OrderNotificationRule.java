@@ -23,10 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class OrderNotificationRule {
   private OrderNotificationRule() {}
 
-  /** A mail that is to be sent. */
   record Due(String kind, long number) {}
 
-  /** Null when the buyer knows all, or a mail that will say it is waiting. */
+  /** Returns null if the buyer is up to date, or the email is already queued. */
   static @Nullable Due due(OrderView order, Buyer buyer) {
     if (buyer.mail().isEmpty()) {
       return null;
@@ -82,7 +81,7 @@ final class OrderNotificationRule {
         : null;
   }
 
-  /** Whether a kind of email tells of single tickets. */
+  /** Whether a kind of email is about single tickets. */
   static boolean isNotice(String kind) {
     return kind.equals(NotificationService.TRANSFERRED)
         || kind.equals(NotificationService.NOT_RESOLD);
@@ -118,7 +117,7 @@ final class OrderNotificationRule {
         : null;
   }
 
-  /** Other places are news at once, money without them once it has gone back. */
+  /** Changed places are reported at once; a refund alone only after it was made. */
   private static boolean isNews(
       OrderView order, BuyerMail tickets, @Nullable NotifiedState notifiedState) {
     if (notifiedState == null) {
@@ -136,8 +135,8 @@ final class OrderNotificationRule {
   }
 
   /**
-   * Whether the address may be anybody's: who pays nothing can name any, as often as there are
-   * places.
+   * Free orders need a confirmed address, because anybody can enter any address as often as there
+   * are places.
    */
   static boolean awaitsConfirmation(OrderView order, Buyer buyer) {
     return order.isFree() && buyer.unconfirmed();
@@ -148,7 +147,7 @@ final class OrderNotificationRule {
     return order.refundDue() + refunded(order);
   }
 
-  /** Without what banks have taken back. */
+  /** Excludes chargebacks. */
   private static long refunded(OrderView order) {
     return order.refunded() - LostDisputes.returned(order);
   }

@@ -38,10 +38,10 @@ public final class OrderNotificationTask implements AutoCloseable {
 
   private static final long REMINDERS_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** An order that changed earlier gets no mail by itself: it is from before there was mail. */
+  /** An order that changed earlier gets no automatic email: it predates the mail server's setup. */
   private static final long LATELY_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** More changes than that are found by looking at all orders again. */
+  /** Above this backlog, all recently changed orders are rescanned instead. */
   private static final int MAX_HEARD = 100_000;
 
   private final TimeSource time;
@@ -79,14 +79,12 @@ public final class OrderNotificationTask implements AutoCloseable {
     this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> hear(shard, changes));
   }
 
-  /** What finds an event and its buyers. */
   private record EventName(String key, String workspace, String group) {
     static @Nullable EventName of(@Nullable EventView event) {
       return event == null ? null : new EventName(event.key(), event.workspace(), event.group());
     }
   }
 
-  /** An order that has a new state. */
   private record Heard(Shard shard, int event, String order) {}
 
   public ScheduledTask start(Scheduler scheduler) {

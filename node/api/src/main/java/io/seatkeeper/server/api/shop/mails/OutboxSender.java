@@ -37,10 +37,10 @@ import org.slf4j.LoggerFactory;
 public final class OutboxSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxSender.class);
 
-  /** So long at most mails are begun with before somebody looks which others there are. */
+  /** The maximum time for dispatching emails before the outbox is checked for others. */
   private static final Duration ROUND = Duration.ofSeconds(1);
 
-  /** Servers say whose mail they do not take, and logs are not to have that. */
+  /** Mail servers quote rejected addresses, which must not be logged. */
   private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");
 
   private static final String TOO_MANY =
@@ -73,8 +73,7 @@ public final class OutboxSender implements AutoCloseable {
   private final AtomicLong tooMany = new AtomicLong();
 
   /**
-   * @param handover how long a node that begins to lead leaves mails to the one before it, which
-   *     may just be sending them
+   * @param handover how long a new leader waits for the previous one, which may still be sending
    */
   OutboxSender(
       MailOutbox mailOutbox,
@@ -98,7 +97,7 @@ public final class OutboxSender implements AutoCloseable {
     }
   }
 
-  /** Another node sends. */
+  /** Stops sending, because another node has taken over. */
   void rest() throws InterruptedException {
     leads = false;
     listing.clear();
@@ -114,7 +113,7 @@ public final class OutboxSender implements AutoCloseable {
     results.record();
     MailTransport.Way way = transport.way();
     if (!Objects.equals(way, tried)) {
-      // What one server refused, the next one may take at once.
+      // A new server does not inherit the previous one's backoff.
       tried = way;
       all = Delay.NONE;
     }
@@ -207,7 +206,7 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   /**
-   * Sends a mail that may have been sent since it was read.
+   * Sends an email, unless it was sent since it was listed.
    *
    * @return its delay before the next attempt; null if it has a result, and ends when that is
    *     recorded
@@ -324,7 +323,7 @@ public final class OutboxSender implements AutoCloseable {
     }
   }
 
-  /** A mail that was sent since this was asked: its order may have changed meanwhile; or null. */
+  /** Returns the next sent email, whose order may have changed meanwhile; null if there is none. */
   @Nullable Waiting nextSent() {
     return settled.poll();
   }
@@ -350,12 +349,12 @@ public final class OutboxSender implements AutoCloseable {
     return refused.get();
   }
 
-  /** Mails that were dropped because too many went to their address. */
+  /** The number of emails dropped by the rate limiter. */
   public long tooMany() {
     return tooMany.get();
   }
 
-  /** What may still be sent in this hour; to be told of buyers before this node sends. */
+  /** Its counts must be recovered from the buyers' records before this node sends. */
   MailRateLimiter limit() {
     return limiter;
   }

@@ -69,7 +69,7 @@ final class PaymentReminders {
     }
   }
 
-  /** Whoever got the payment details within the last day needs none. */
+  /** A buyer who got the payment details within the last day needs none. */
   private static boolean needsReminder(Buyer buyer, long nowMillis) {
     BuyerMail details = buyer.mail(NotificationService.RESERVATION);
     BuyerMail reminder = buyer.mail(NotificationService.PAYMENT_REMINDER);

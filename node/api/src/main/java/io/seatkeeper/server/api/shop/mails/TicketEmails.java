@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Composes the emails about orders that have tickets. */
 final class TicketEmails {
-  /** More tickets are a link only: mail servers refuse large mails. */
+  /** Larger orders get only a link, because mail servers reject large emails. */
   private static final int MAX_ATTACHED = 100;
 
   private final TicketService tickets;
@@ -50,7 +50,7 @@ final class TicketEmails {
     this.settings = settings;
   }
 
-  /** The letter; null when there are no tickets. */
+  /** Returns null if the order has no tickets. */
   @Nullable EmailDraft write(
       QueuedEmail email, OrderService.Found found, Buyer buyer, EmailTexts words) {
     Tickets its = tickets.of(found.event(), found.order().reference(), settings.pages());
@@ -119,7 +119,6 @@ final class TicketEmails {
     }
   }
 
-  /** When and where a show is. */
   static String facts(Evening evening, TicketTexts words) {
     TicketShow show = evening.show();
     ZoneId zone = ZoneId.of(show.timeZone());
@@ -140,7 +139,6 @@ final class TicketEmails {
     return String.join("\n", lines);
   }
 
-  /** One letter while it is written. */
   private final class Letter {
     private final OrderService.Found found;
     private final Buyer buyer;
@@ -186,7 +184,7 @@ final class TicketEmails {
       return new EmailDraft(words.ticketsSubject(its.eventName()), body, paper, notifiedState);
     }
 
-    /** What the order has now, and what goes back since the last mail. */
+    /** Lists the order's current tickets, and the refund since the last email. */
     EmailDraft updated() {
       OrderView order = found.order();
       NotifiedState now = OrderNotificationRule.told(order);
@@ -235,7 +233,7 @@ final class TicketEmails {
           .collect(Collectors.joining("\n"));
     }
 
-    /** A change of a show, which is told first; the others are as they were. */
+    /** Lists the changed events first, then the unchanged ones. */
     EmailDraft changed(long revision) {
       List<Evening> news = shows.stream().filter(show -> show.revision() >= revision).toList();
       body.paragraph(words.changed());

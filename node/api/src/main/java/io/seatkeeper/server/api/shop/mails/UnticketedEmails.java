@@ -125,7 +125,7 @@ final class UnticketedEmails {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Says first why the order has ended, then the money that no mail has named before. */
+  /** States why the order has ended, then any refund that no earlier email has mentioned. */
   EmailDraft ended(Found found, Buyer buyer, EmailTexts texts) {
     OrderView order = found.order();
     String name = found.document(settings.pages()).eventName();

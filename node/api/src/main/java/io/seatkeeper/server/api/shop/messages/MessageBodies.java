@@ -14,7 +14,6 @@ public final class MessageBodies {
 
   private MessageBodies() {}
 
-  /** A message to send. */
   @Json
   @ApiDoc
   public record NewMessage(
@@ -28,7 +27,7 @@ public final class MessageBodies {
           @FieldLimits(least = 1, most = 1_000_000)
           @Nullable Integer perHour) {}
 
-  /** A message to look at before sending it. */
+  /** A message to preview. */
   @Json
   @ApiDoc
   public record MessageDraft(
@@ -43,7 +42,6 @@ public final class MessageBodies {
           @FieldLimits(least = 3, most = 254)
           @Nullable String testTo) {}
 
-  /** A message as buyers would get it. */
   @Json
   @ResponseSchema
   public record MessagePreview(
@@ -52,7 +50,6 @@ public final class MessageBodies {
       @ApiDoc("The email's text part.") String text,
       @ApiDoc("The email's HTML part.") String html) {}
 
-  /** A message with its progress. */
   @Json
   @ResponseSchema
   public record SentMessage(
@@ -67,7 +64,6 @@ public final class MessageBodies {
       @ApiDoc("The emails that were rejected or dropped. GET /v1/mails/failures lists them.")
           int failed) {}
 
-  /** The messages of an event. */
   @Json
   @ResponseSchema
   public record SentMessages(@ApiDoc("The messages, newest first.") List<SentMessage> items) {}

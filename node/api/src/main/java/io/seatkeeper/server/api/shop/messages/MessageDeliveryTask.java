@@ -65,7 +65,6 @@ final class MessageDeliveryTask {
     return PeriodicTask.every(scheduler, EVERY_MILLIS, "messages", this::round);
   }
 
-  /** A message's delivery progress. */
   Delivery progress(EventMetadata event, Message message) {
     Delivery result = message.result();
     return result != null ? result : count(audience(event, message), message);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class BasketBodies {
   private BasketBodies() {}
 
-  /** Orders over several shows, to be opened as one. */
+  /** Orders for several events, to be opened together. */
   @Json
   @ApiDoc
   public record NewBasket(
@@ -48,12 +48,11 @@ public final class BasketBodies {
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType) {}
 
-  /** A step about which there is nothing to say. */
+  /** The empty body of a step without parameters. */
   @Json
   @ApiDoc
   public record BasketStep() {}
 
-  /** One payment for all orders of a basket. */
   @Json
   @ApiDoc
   public record BasketPayment(
@@ -61,7 +60,6 @@ public final class BasketBodies {
           @FieldLimits(least = 1, most = OrderBodies.PAYMENT)
           String payment) {}
 
-  /** One refund of all that is due of a basket. */
   @Json
   @ApiDoc
   public record BasketRefund(

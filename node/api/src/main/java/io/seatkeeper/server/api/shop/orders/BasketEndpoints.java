@@ -66,7 +66,7 @@ final class BasketEndpoints {
     void take(List<Found> orders, T body, Exchange exchange) throws InterruptedException;
   }
 
-  /** What is ordered in one placement group. */
+  /** The items in one placement group. */
   private record Part(EventMetadata event, List<OrderItem> items) {}
 
   List<Route> routes() {
@@ -144,7 +144,7 @@ final class BasketEndpoints {
       }
       return shown(exchange, 201, basket, whole(baskets.orders(workspace, basket)));
     } catch (ProblemException refused) {
-      // Who is told to ask again finishes the basket by that; a key that was used for another
+      // After a server error, the retry completes the basket; a key that was used for another
       // basket must not end it.
       if (refused.problem().status() < 500
           && (fresh || !refused.problem().is(Rejection.REQUEST_KEY_REUSED))) {
@@ -181,7 +181,7 @@ final class BasketEndpoints {
     return byGroup.values();
   }
 
-  /** One payment can pay them. */
+  /** Rejects a basket that one payment cannot pay: an empty one, or one with several currencies. */
   private static List<Found> whole(List<Found> orders) {
     if (orders.isEmpty()) {
       throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();

@@ -26,7 +26,7 @@ final class BasketOperations {
     this.operations = operations;
   }
 
-  /** Books all orders; if one has ended, ends the others and throws the refusal. */
+  /** Books all orders; if one has ended, ends the others and throws the rejection. */
   void confirm(List<Found> orders, String payment) throws InterruptedException {
     if (wasPaid(orders)) {
       return;
@@ -71,7 +71,7 @@ final class BasketOperations {
     }
   }
 
-  /** Once money has come for a whole basket, each order has a history of its own. */
+  /** Once a whole basket is paid, its orders change independently. */
   private static boolean wasPaid(List<Found> orders) {
     return orders.stream().anyMatch(each -> each.order().isTaken() && each.order().receipt() > 0);
   }

@@ -45,7 +45,7 @@ final class BasketService {
     return "bsk_" + hex.toHexDigits(asked.identityHigh()) + hex.toHexDigits(asked.identityLow());
   }
 
-  /** What the references of a basket's orders follow from. */
+  /** Returns the key from which the references of a basket's orders are derived. */
   static RequestKey naming(String basket) {
     return new RequestKey(
         HexFormat.fromHexDigitsToLong(basket, 4, 20),
@@ -54,14 +54,12 @@ final class BasketService {
         0);
   }
 
-  /**
-   * Half a basket must not pass for the whole: this node hears all that any node has said first.
-   */
+  /** Catches up with all shards, so that part of a basket is not mistaken for the whole. */
   void catchUp() {
     CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
   }
 
-  /** The orders of a basket as this node has them; those that cost something first. */
+  /** Returns a basket's orders from this node's state, free ones last. */
   List<Found> orders(String workspace, String basket) {
     if (!NAME.matcher(basket).matches()) {
       return List.of();

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * organiser.
  */
 public final class BuyerRetentionPolicy {
-  /** Who has not bought is forgotten soon. */
+  /** The retention period for an order that was not bought. */
   static final Duration UNPAID = Duration.ofDays(2);
 
-  /** For shows that do not say when they are. */
+  /** The retention period for events without a date. */
   private static final Duration WITHOUT_DATE = Duration.ofDays(180);
 
   private static final KeepingRule USUAL = new KeepingRule(30);
@@ -55,7 +55,7 @@ public final class BuyerRetentionPolicy {
         rule);
   }
 
-  /** Until when the buyers of an event are kept; null when the show does not say when it is. */
+  /** Returns the end of retention for an event's buyers; null if the event has no date. */
   public @Nullable Instant end(String workspace, String event) {
     Show show = shows.of(workspace, event).record();
     String over = show.endsAt() == null ? show.startsAt() : show.endsAt();
@@ -89,14 +89,14 @@ public final class BuyerRetentionPolicy {
         .orElseGet(() -> endWallMillis(workspace, order.event().key(), bought));
   }
 
-  /** The same of a buyer who is kept from now on. */
+  /** Returns the end of retention for a buyer who is stored now. */
   public long endWallMillis(String workspace, String event, boolean bought) {
     Instant now = time.instant();
     if (!bought) {
       return now.plus(UNPAID).toEpochMilli();
     }
     Instant end = end(workspace, event);
-    // Who corrects an address after that time still gets a day to use it.
+    // An address that is corrected after that time is still kept for a day.
     Instant least = now.plus(Duration.ofDays(1));
     return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(least) ? least : end)
         .toEpochMilli();

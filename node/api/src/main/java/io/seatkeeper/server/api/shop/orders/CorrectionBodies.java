@@ -28,7 +28,6 @@ public final class CorrectionBodies {
                   + " Absent if it can be moved.")
           @Nullable String hindrance) {}
 
-  /** All such events, by the time when they begin. */
   @Json
   @ResponseSchema
   public record OtherDateList(@ApiDoc("The events, sorted by start time.") List<OtherDate> items) {}
@@ -53,7 +52,6 @@ public final class CorrectionBodies {
           @FieldLimits(most = MAX_MONEY)
           @Nullable Long allowance) {}
 
-  /** Tickets that an order gives back. */
   @Json
   @ApiDoc
   public record ReturnedPlace(
@@ -68,7 +66,6 @@ public final class CorrectionBodies {
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType) {}
 
-  /** Tickets that an order gets. */
   @Json
   @ApiDoc
   public record TakenPlace(

@@ -92,7 +92,7 @@ public final class CorrectionEndpoints {
     return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
   }
 
-  /** The order is changed, whatever becomes of this. */
+  /** Best effort: the order has changed even if this fails. */
   private void follow(Found found) throws InterruptedException {
     try {
       orderService.hooks().afterExchange(found.event(), found.order().reference());
@@ -109,7 +109,7 @@ public final class CorrectionEndpoints {
     return places == null ? List.of() : places;
   }
 
-  /** Turns labels into numbers, and remembers those that there are not. */
+  /** Resolves labels to indexes, and collects the unknown ones. */
   private final class Labels {
     private final EventMetadata named;
     private final Credential credential;

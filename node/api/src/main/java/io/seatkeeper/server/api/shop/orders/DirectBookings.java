@@ -26,7 +26,7 @@ import java.util.Set;
 public record DirectBookings(EventAuditLog trail) {
   private static final int PAGE = 1000;
 
-  /** An event's places under a text, by their indexes. */
+  /** Returns the places booked under a reference, in index order. */
   public static List<TicketPlace> of(EventMetadata event, String order) {
     List<TicketPlace> places =
         event
@@ -55,7 +55,7 @@ public record DirectBookings(EventAuditLog trail) {
     return places;
   }
 
-  /** When the objects of these places were booked, in Unix milliseconds, as far as is known. */
+  /** Returns the known booking times of these places by object, in Unix milliseconds. */
   public Map<Integer, Long> times(EventMetadata event, String order, List<TicketPlace> places) {
     Set<Integer> wanted = new HashSet<>();
     places.forEach(place -> wanted.add(place.object()));

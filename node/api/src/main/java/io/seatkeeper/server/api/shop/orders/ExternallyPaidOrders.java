@@ -12,7 +12,6 @@ public final class ExternallyPaidOrders {
 
   private ExternallyPaidOrders() {}
 
-  /** Whether a buyer has used a code for an order. */
   public static boolean hasOtherCode(OrderView order) {
     return !order.code().isEmpty() && !is(order);
   }

@@ -29,13 +29,11 @@ public final class OrderBodies {
   private OrderBodies() {}
 
   /**
-   * An order; what only the shop may see is null to others.
+   * An order. Fields that require the secret key are null for other callers.
    *
-   * @param awaited how and until when it must be paid, where its places are booked before;
-   *     otherwise null
-   * @param corrected what became of parts of it; null when it is as it was paid
-   * @param paymentLine the payments that come before its own, while it is open; null when it takes
-   *     no time
+   * @param awaited the payment method and deadline, if it is booked before payment; otherwise null
+   * @param corrected null if it is unchanged since payment
+   * @param paymentLine its position in the payment queue while it is open; null if there is no wait
    */
   @Json
   @ResponseSchema
@@ -110,12 +108,10 @@ public final class OrderBodies {
       @ApiDoc("The shop's own metadata. Secret key only.") @Nullable Map<String, String> metadata,
       @ApiDoc("The basket that the order belongs to. Secret key only.") @Nullable String basket,
       @Nullable PaymentLine paymentLine) {
-    /** The same for who pays it now and has to approve that. */
     public Order toApprove(@Nullable String secret) {
       return with(secret, paymentLine);
     }
 
-    /** The same with the line before its payment. */
     public Order behind(@Nullable PaymentLine line) {
       return with(approval, line);
     }
@@ -158,7 +154,6 @@ public final class OrderBodies {
     }
   }
 
-  /** The payments that come before an order's own, where so many pay at once that they wait. */
   @Json
   @ResponseSchema(
       "The order's position in the payment queue, when so many buyers pay at once that payments"
@@ -171,7 +166,6 @@ public final class OrderBodies {
                   + " immediately.")
           boolean inTime) {}
 
-  /** Money that is to come until a time: by bank transfer, or at the counter. */
   @Json
   @ResponseSchema
   public record AwaitedPayment(
@@ -181,14 +175,12 @@ public final class OrderBodies {
               format = "date-time")
           String until) {}
 
-  /** A payment of which that much is to be returned. */
   @Json
   @ResponseSchema
   public record DuePayment(
       @ApiDoc("The reference.") String payment,
       @ApiDoc("The refund due on this payment, in minor units.") long amount) {}
 
-  /** Money that was returned, and of which payment. */
   @Json
   @ResponseSchema(as = "OrderRefund")
   public record Refund(
@@ -196,7 +188,7 @@ public final class OrderBodies {
       @ApiDoc("The refunded payment.") String payment,
       @ApiDoc("In minor units.") long amount) {}
 
-  /** Tickets of an order that cost the same; empty names are those of events that are gone. */
+  /** Tickets of an order that cost the same. The names are empty if the event is gone. */
   @Json
   @ResponseSchema(as = "OrderLine")
   public record Line(
@@ -218,7 +210,6 @@ public final class OrderBodies {
       @ApiDoc("Booking fee for one ticket, in minor units.") long fee,
       @ApiDoc("The line total, in minor units.") long total) {}
 
-  /** A page of orders; {@code next} goes on from here, null at the end. */
   @Json
   @ResponseSchema
   public record OrderPage(
@@ -232,14 +223,12 @@ public final class OrderBodies {
       @ApiDoc("The buyers' names, where stored; absent for the reader role, and if there are none.")
           @Nullable List<BuyerName> names) {}
 
-  /** Who bought an order. */
   @Json
   @ResponseSchema
   public record BuyerName(
       @ApiDoc("The order's reference.") String order,
       @ApiDoc("The name as entered.") String name) {}
 
-  /** An order to open; nothing named stands for all that the token holds. */
   @Json
   @ApiDoc
   public record NewOrder(
@@ -283,7 +272,7 @@ public final class OrderBodies {
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType) {}
 
-  /** A step about which there is nothing to say but who asks: a buyer shows the order's key. */
+  /** The body of a step that needs only the order key. */
   @Json
   @ApiDoc
   public record Shown(
@@ -308,7 +297,6 @@ public final class OrderBodies {
           @FieldLimits(most = 255)
           @Nullable String approval) {}
 
-  /** What is paid with. */
   @Json
   @ApiDoc
   public record PaymentCard(
@@ -322,7 +310,7 @@ public final class OrderBodies {
     }
   }
 
-  /** A payment of the shop's own. */
+  /** A payment that the shop processes itself. */
   @Json
   @ApiDoc
   public record OwnPayment(
@@ -330,7 +318,7 @@ public final class OrderBodies {
           @FieldLimits(most = PAYMENT)
           String payment) {}
 
-  /** Money that the shop took. */
+  /** A payment that the shop has captured. */
   @Json
   @ApiDoc
   public record TakenPayment(
@@ -343,12 +331,7 @@ public final class OrderBodies {
           @FieldLimits(least = 1, most = 1_000_000_000_000L)
           @Nullable Long amount) {}
 
-  /**
-   * A refund of the shop's own.
-   *
-   * @param payment of which payment; null for the first of which something is due
-   * @param amount in minor units; null for all that is due of the payment
-   */
+  /** A refund that the shop has made itself. */
   @Json
   @ApiDoc
   public record OwnRefund(
@@ -371,7 +354,6 @@ public final class OrderBodies {
           @FieldLimits(least = 1, most = 64)
           String until) {}
 
-  /** What became of parts of an order. */
   @Json
   @ResponseSchema("The corrections made to the order; absent if it is unchanged since payment.")
   public record Corrected(

@@ -158,7 +158,6 @@ public final class OrderEndpoints {
     return shown(exchange, 200, metadata, reference, operations.voidPayment(found, null));
   }
 
-  /** The order that a path names. */
   public static String reference(Exchange exchange) {
     return OrderKeys.reference(exchange.param("order"));
   }

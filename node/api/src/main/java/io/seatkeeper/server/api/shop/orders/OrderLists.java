@@ -113,7 +113,7 @@ public final class OrderLists {
     Stream<OrderView> left = all.filter(wanted);
     List<OrderView> found = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
     OrderKeys keys = orderService.keysOf(shards.catalogue(), exchange.credential().workspace());
-    // A deleted event has no order whose time goes on.
+    // A deleted event has no order with a running deadline.
     Shard home = home(exchange);
     OrderMapper mapper = new OrderMapper(archive, home);
     long now = home == null ? 0 : home.logMillis();
@@ -182,14 +182,14 @@ public final class OrderLists {
             items, next, OrderPages.names(people, places.stream().map(views::get).toList())));
   }
 
-  /** Where the event that is asked about is; null where it was deleted. */
+  /** Returns the shard of the requested event; null if it was deleted. */
   private @Nullable Shard home(Exchange exchange) {
     EventMetadata metadata =
         orderService.events().findOrNull(WorkspaceScope.of(exchange), exchange.param("event"));
     return metadata == null ? null : metadata.shard();
   }
 
-  /** Where an order is in the workspace's list. */
+  /** Returns an order's sort key and cursor in the workspace's list. */
   private static String place(OrderView order) {
     return order.group() + "/" + order.reference();
   }
@@ -219,7 +219,7 @@ public final class OrderLists {
   /**
    * Sends an event's orders as a table.
    *
-   * @param format makes an empty one that tells times of a zone
+   * @param format creates an empty table for a time zone
    */
   private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
     Shard home = home(exchange);
@@ -250,6 +250,5 @@ public final class OrderLists {
         });
   }
 
-  /** What is read of an event for its table. */
   private record Listed(String key, String zoneOfSale, Stream<OrderView> orders) {}
 }

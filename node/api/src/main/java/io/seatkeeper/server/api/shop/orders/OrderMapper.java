@@ -41,14 +41,14 @@ public final class OrderMapper {
   private final Map<Integer, Optional<Facts>> events = new HashMap<>();
 
   /**
-   * @param home where the orders' events are, unless they were deleted; null when that is not known
+   * @param home the shard of the orders' events, unless they were deleted; null if unknown
    */
   public OrderMapper(EventArchive archive, @Nullable Shard home) {
     this.archive = archive;
     this.home = home;
   }
 
-  /** What of an event names the places and tickets of its orders. */
+  /** The event data needed to name the places and tickets of orders. */
   private record Facts(
       String key,
       String name,
@@ -68,7 +68,7 @@ public final class OrderMapper {
     }
   }
 
-  /** The same words, with an event's places named as another version of its chart has them. */
+  /** Returns a mapper that names an event's places by another version of its chart. */
   public OrderMapper withVenue(int event, Venue venue) {
     OrderMapper other = new OrderMapper(archive, home);
     other.events.put(
@@ -96,21 +96,19 @@ public final class OrderMapper {
         living == null ? archive.deleted(event, seen -> Facts.of(seen, true)) : living);
   }
 
-  /** A state as the API words it. */
   public static String state(OrderState state) {
     return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** A moment as the API words it. */
   public static String time(long wallMillis) {
     return Instant.ofEpochMilli(wallMillis).toString();
   }
 
   /**
-   * An order's document.
+   * Maps an order to its response body.
    *
-   * @param logMillis the shard's time now
-   * @param secret whether it is for the shop
+   * @param logMillis the shard's current time
+   * @param secret whether to include the fields that require the secret key
    * @param origin the node's, as the caller knows it
    */
   public Order document(
@@ -185,12 +183,10 @@ public final class OrderMapper {
         : new AwaitedPayment(payment.way().word(), time(payment.deadlineMillis(order)));
   }
 
-  /** An order's lines. */
   public List<Line> lines(OrderView order) {
     return lines(order.lines());
   }
 
-  /** Lines that an order has or had. */
   public List<Line> lines(List<OrderLine> ofOrder) {
     List<Line> lines = new ArrayList<>(ofOrder.size());
     for (OrderLine line : ofOrder) {
@@ -250,12 +246,11 @@ public final class OrderMapper {
     return first;
   }
 
-  /** The path of an order's page; whoever may not have the key gets it without. */
+  /** Returns the path of an order's page; an empty key is omitted. */
   public static String link(String event, String reference, String key) {
     return keyed(link(event, reference), key);
   }
 
-  /** The path of a page with the key that opens it. */
   public static String keyed(String path, String key) {
     return key.isEmpty() ? path : path + "?key=" + key;
   }

@@ -15,7 +15,7 @@ final class OrderMetadataMapper {
   private OrderMetadataMapper() {}
 
   /**
-   * The note of a request.
+   * Converts the fields of a request.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when the metadata is too long
    */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens an order on a hold token, with a reference that stays the same across retries. */
 final class OrderOpener {
-  /** How long an order may be paid, where its event allows holds of that length. */
+  /** The default payment timeout, capped by the event's maximum hold time. */
   private static final long PAY_MILLIS = 600_000;
 
   static final int MAX_ATTEMPTS = 8;
@@ -41,10 +41,10 @@ final class OrderOpener {
   }
 
   /**
-   * What somebody orders.
+   * The parameters of a new order.
    *
-   * @param items none for all that the token holds in the event's placement group
-   * @param payMillis null for the usual time
+   * @param items empty for all that the token holds in the event's placement group
+   * @param payMillis null for the default
    */
   record Wish(
       HoldToken token,
@@ -59,9 +59,8 @@ final class OrderOpener {
   /**
    * Opens an order.
    *
-   * @param named what its reference follows from
-   * @return a reply that it is open
-   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   * @param named the key from which its reference is derived
+   * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
   Reply open(Exchange exchange, EventMetadata event, Wish wish, RequestKey named)
       throws InterruptedException {
@@ -121,8 +120,8 @@ final class OrderOpener {
   }
 
   /**
-   * The code of an order that is there already, null when there is none: who asks for it again gets
-   * it, though its code may have ended meanwhile.
+   * Returns the promo code of an existing order, so that a retry succeeds after the code has
+   * expired; null if there is no such order.
    */
   private static @Nullable OrderCode codeOfOpened(
       EventMetadata event, HoldToken token, OrderKeys.Naming naming) {
@@ -138,9 +137,10 @@ final class OrderOpener {
   }
 
   /**
-   * What an event has to say about a buyer's new order.
+   * An event's rules for a new order.
    *
-   * @param presaleOver whether the presale of the buyer's code is over, and the doors are closed
+   * @param presaleOver whether the presale of the buyer's code is over, and the general sale has
+   *     not opened
    */
   private record Rules(long maxHoldMillis, boolean presaleOver) {
     static @Nullable Rules of(@Nullable EventView event, long wallMillis, Caller caller) {
@@ -165,7 +165,7 @@ final class OrderOpener {
     return rules;
   }
 
-  /** What tickets are to the engine; none for none. */
+  /** Resolves labels to object indexes; null gives an empty list. */
   static List<OrderItem> items(EventMetadata event, @Nullable List<Ticket> tickets) {
     List<OrderItem> items = new ArrayList<>();
     List<String> unknown = new ArrayList<>();

@@ -68,8 +68,8 @@ public final class OrderOperations {
   }
 
   /**
-   * Records money that was taken, whatever the order's state, and books an open order. What came
-   * too late or twice is due for a refund.
+   * Records a captured payment in any state, and books an open order. A late or duplicate payment
+   * becomes due for a refund.
    *
    * @param amount in minor units; 0 for the order's price
    */
@@ -101,7 +101,7 @@ public final class OrderOperations {
     return take(order, key, FailOrder::new);
   }
 
-  /** Ends a confirmed order whose authorisation was given up. */
+  /** Ends a confirmed order whose authorisation was voided. */
   public Reply voidPayment(Found order, @Nullable RequestKey key) throws InterruptedException {
     return take(order, key, VoidOrder::new);
   }
@@ -213,7 +213,7 @@ public final class OrderOperations {
   }
 
   /**
-   * What a correction asks for.
+   * The parameters of a correction.
    *
    * @param seen how many corrections the caller knows of
    */
@@ -252,7 +252,7 @@ public final class OrderOperations {
         change.allowance);
   }
 
-  /** A provider or a shop is about to take the total that it knows. */
+  /** Whether a provider or a shop is about to capture the total that it knows. */
   private static boolean hasFixedAmount(OrderView order) {
     return order.state() == OrderState.OPEN
         || (order.awaitsPayment() && OfflinePayment.later(order) == null);
@@ -309,7 +309,7 @@ public final class OrderOperations {
     return command instanceof ConfirmOrder || command instanceof RecordPayment;
   }
 
-  /** Runs an operation; false when it is refused for one of some reasons. */
+  /** Runs an operation; returns false if it fails with one of the tolerated rejections. */
   public static boolean tolerating(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
       throws InterruptedException {
     try {

@@ -56,7 +56,7 @@ final class OrderPages {
   }
 
   /**
-   * The page. An order may have changed since the query, so it is filtered and sorted again.
+   * Builds the page. An order may have changed since the query, so it is filtered and sorted again.
    *
    * @param rows sorted by position; one more than the limit if there is a next page
    * @param position of an order; null if it does not belong in the list

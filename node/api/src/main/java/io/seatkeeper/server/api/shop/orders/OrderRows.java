@@ -24,14 +24,9 @@ final class OrderRows {
   private final Function<OrderView, @Nullable Buyer> buyers;
   private final TableExport table;
 
-  /** Asked once, for who asks for the table: its rows are made later. */
+  /** Evaluated once for the requesting caller, because the rows are written later. */
   private final boolean codesShown = Secret.PRICE_CODE.isShown();
 
-  /**
-   * A table to be filled.
-   *
-   * @param buyers finds who bought an order
-   */
   OrderRows(OrderMapper mapper, Function<OrderView, @Nullable Buyer> buyers, TableExport table) {
     this.buyers = buyers;
 

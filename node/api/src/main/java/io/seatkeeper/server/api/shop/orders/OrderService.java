@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * Finds orders by event and reference, and sends their commands to the shard that has the event.
  */
 public final class OrderService implements PaymentOrderAccess {
-  /** How long an order that is not known here may take to come. */
+  /** The maximum wait for an unknown order to be replicated to this node. */
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
@@ -73,13 +73,13 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /**
-   * An order as it stood.
+   * A snapshot of an order.
    *
    * @param logMillis the shard's time then
    */
   public record Found(
       EventMetadata event, OrderView order, OrderKeys keys, OrderMapper words, long logMillis) {
-    /** Money that is to be returned, or was, is a reason to write to the buyer. */
+    /** Includes orders with a due or completed refund, whose buyers still get emails. */
     public boolean isBought() {
       return switch (order.state()) {
         case CONFIRMED, CAPTURED, REFUND_DUE, REFUNDED -> true;
@@ -103,18 +103,19 @@ public final class OrderService implements PaymentOrderAccess {
                       .toList());
     }
 
-    /** The order's document, for the shop or for a buyer. */
+    /**
+     * @param secret whether to include the fields that require the secret key
+     */
     public Order document(Exchange exchange, boolean secret) {
       return words.document(order, keys, logMillis, secret, exchange.buyersOrigin());
     }
 
-    /** The same for its buyer, who reaches the pages at an origin. */
+    /** Returns the buyer's view, with links to an origin. */
     public Order document(String origin) {
       return words.document(order, keys, logMillis, false, origin);
     }
   }
 
-  /** What a shard knows of an order. */
   private record Seen(GroupState group, @Nullable OrderView order) {
     static Seen of(ShardView view, EventMetadata event, String reference) {
       return new Seen(view.group(event.group()).state(), view.order(event.number(), reference));
@@ -148,17 +149,15 @@ public final class OrderService implements PaymentOrderAccess {
     return events.find(scope, key);
   }
 
-  /** The same for the event that a request's path names. */
+  /** Resolves the event that a request's path names, which may be deleted. */
   public EventMetadata event(Exchange exchange, String reference) {
     return event(WorkspaceScope.of(exchange), exchange.param("event"), reference);
   }
 
-  /** The references and keys of an event's workspace. */
   public OrderKeys keysOf(EventMetadata event) {
     return keysOf(event.shard(), event.workspace());
   }
 
-  /** The references and keys of a workspace that a shard knows. */
   public OrderKeys keysOf(Shard shard, String workspace) {
     return keys.computeIfAbsent(workspace, name -> shard.read(view -> keys(view, name)));
   }
@@ -172,17 +171,17 @@ public final class OrderService implements PaymentOrderAccess {
     throw new IllegalStateException("event belongs to an unknown workspace: " + workspace);
   }
 
-  /** The same on a route that needs no key. */
+  /** Authorises access on a route where the API key is optional. */
   public boolean permit(
       EventMetadata event, String reference, Exchange exchange, @Nullable String shown) {
     return permit(event, reference, exchange.credentialAt(event.workspace()), shown);
   }
 
   /**
-   * Refuses whoever has neither the workspace's secret key nor the order's own.
+   * Rejects a caller who has neither the workspace's secret key nor the order key.
    *
-   * @param shown the order's key as it was shown; null for none
-   * @return whether it is the shop that asks
+   * @param shown the presented order key; null for none
+   * @return whether the caller has the secret key
    */
   public boolean permit(
       EventMetadata event,
@@ -209,11 +208,11 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /**
-   * An order for who may see it.
+   * An order that the caller is authorised to see.
    *
-   * @param home where its event is; null where that was deleted
+   * @param home the shard of its event; null if that was deleted
    * @param logMillis the shard's time
-   * @param secret whether it is the shop that asks
+   * @param secret whether the caller has the secret key
    */
   public record Shown(
       String workspace,
@@ -225,8 +224,8 @@ public final class OrderService implements PaymentOrderAccess {
       boolean secret) {}
 
   /**
-   * The document of an order of the event that a request names, for who may see it, also when the
-   * event was deleted. Not for event loops.
+   * Authorises the caller and returns the order's response body, even if its event was deleted. Not
+   * for event loops.
    */
   Order read(Exchange exchange, String reference) {
     Shown shown = show(exchange, reference);
@@ -234,7 +233,9 @@ public final class OrderService implements PaymentOrderAccess {
         shown.order, shown.keys, shown.logMillis, shown.secret, exchange.buyersOrigin());
   }
 
-  /** The same order as it is. */
+  /**
+   * Authorises the caller and finds the order, even if its event was deleted. Not for event loops.
+   */
   public Shown show(Exchange exchange, String reference) {
     String event = exchange.param("event");
     EventMetadata known = events.findOrNull(WorkspaceScope.any(), event);
@@ -244,9 +245,9 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /**
-   * The same for who has a credential, or the order's key.
+   * Finds an order with a credential or the order key, even if its event was deleted.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when there is none for them
+   * @throws io.seatkeeper.server.problem.ProblemException if it is unknown, or access is denied
    */
   public Shown show(
       String eventKey, String reference, @Nullable Credential credential, @Nullable String key) {
@@ -296,8 +297,8 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /**
-   * The order with a reference that has something of an event. Not for event loops: who comes to
-   * this node with an order that another one has just opened waits until it is known here, too.
+   * Finds an order through one of its events. Not for event loops: it waits for an order that
+   * another node has just opened to be replicated.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is none
    */
@@ -325,12 +326,11 @@ public final class OrderService implements PaymentOrderAccess {
         event.shard().logMillis());
   }
 
-  /** The same in the workspace of an event that was found before. */
   public Found find(EventMetadata event, String reference) {
     return find(WorkspaceScope.of(event), event.key(), reference);
   }
 
-  /** The same; null if the order or its event is gone. */
+  /** Returns null if the order or its event is gone. */
   public @Nullable Found findOrNull(String workspace, String eventKey, String reference) {
     try {
       return find(WorkspaceScope.of(workspace), eventKey, reference);
@@ -342,7 +342,7 @@ public final class OrderService implements PaymentOrderAccess {
     }
   }
 
-  /** The same with everything that anybody was told of it before this call. */
+  /** Finds an order with every change that was acknowledged before this call. */
   public Found findLatest(EventMetadata event, String reference) {
     catchUp(event(WorkspaceScope.of(event), event.key(), reference));
     return find(event, reference);
@@ -407,9 +407,9 @@ public final class OrderService implements PaymentOrderAccess {
   }
 
   /**
-   * Sends a command of an order; the reply may be a refusal.
+   * Submits an order's command; the reply may be a rejection.
    *
-   * @param key under which it is remembered; null for a step that repeats harmlessly
+   * @param key deduplicates retries; null for an idempotent step
    */
   Reply ask(
       EventMetadata event,

@@ -7,7 +7,7 @@ import io.seatkeeper.server.payment.OfflinePayment;
 public final class PaymentMethodName {
   private PaymentMethodName() {}
 
-  /** One of the house's own ways, {@code card} through the node's provider, or {@code shop}. */
+  /** Returns an offline method, {@code card} for the node's provider, or {@code shop}. */
   public static String of(OrderView order) {
     OfflinePayment payment = OfflinePayment.of(order);
     if (payment != null) {
@@ -16,7 +16,7 @@ public final class PaymentMethodName {
     return ofOthers(order.payment());
   }
 
-  /** The same of a payment that the house has not taken itself. */
+  /** Returns {@code card} or {@code shop} for the reference of a payment that is not offline. */
   public static String ofOthers(String payment) {
     return payment.startsWith("pi_") || payment.startsWith("test_") ? "card" : "shop";
   }

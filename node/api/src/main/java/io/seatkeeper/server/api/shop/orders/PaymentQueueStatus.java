@@ -21,7 +21,7 @@ public final class PaymentQueueStatus {
     this.payments = payments;
   }
 
-  /** The line before an order's payment; null when there is none worth speaking of. */
+  /** Returns null if the wait is negligible. */
   public @Nullable PaymentLine before(String event, String order) {
     PaymentQueuePosition line = payments.ahead(new OrderName(event, order));
     return line == null
@@ -32,12 +32,11 @@ public final class PaymentQueueStatus {
             line.inTime());
   }
 
-  /** An order as one of its events shows it, with the line before its payment. */
   Order shown(String event, Order order) {
     return order.state().equals(OPEN) ? order.behind(before(event, order.order())) : order;
   }
 
-  /** When whoever stands in a line should ask again: seldom at its end, often near its head. */
+  /** Returns the polling interval, which shrinks towards the head of the queue. */
   public static long pauseSeconds(@Nullable PaymentLine line) {
     return line == null ? 1 : Math.clamp(line.waitSeconds() / 3, 1, MAX_PAUSE_SECONDS);
   }

@@ -51,7 +51,7 @@ public final class UnpaidOrderSearch implements OrderProjection {
 
   private static final String DUE = SELECT.formatted("awaited", "awaited AND position < ?4");
 
-  /** Staff who search have money for the order, whatever its state. */
+  /** Matches any state, because staff who search have already received the money. */
   private static final String MATCHING =
       SELECT.formatted("by_deadline", "instr(letters, ?4) OR total IN (?5, ?6)");
 

@@ -32,10 +32,10 @@ final class AutomaticRefunds {
   private static final long EVERY_MILLIS = 1000;
   private static final int MAX_REFUNDS = 64;
 
-  /** A refund that did not come about is tried again after this time. */
+  /** The delay before a failed refund is retried. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  /** The same where the node's provider has not taken the money: a person returns it. */
+  /** The delay if the node's provider did not take the payment, so that staff must refund it. */
   private static final Duration LONG_PAUSE = Duration.ofHours(1);
 
   private final ShardRouter shards;
@@ -43,7 +43,7 @@ final class AutomaticRefunds {
   private final TimeSource time;
   private final Semaphore slots = new Semaphore(MAX_REFUNDS);
 
-  /** Until when nobody asks for a refund again, by this process' monotonic clock. */
+  /** The earliest time of each order's next attempt, by the monotonic clock. */
   private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();
 
   AutomaticRefunds(ShardRouter shards, PaymentProcessor payments, TimeSource time) {
@@ -84,7 +84,7 @@ final class AutomaticRefunds {
     return sellers;
   }
 
-  /** A refund that came back would do so again: a person returns that money by other means. */
+  /** A refund that bounced would do so again, so staff return that money by other means. */
   static boolean isReturnable(OrderView order) {
     return order.refundDue() > 0 && !PaymentMetrics.hasFailed(order);
   }

@@ -12,11 +12,11 @@ public final class DisputeBodies {
   private DisputeBodies() {}
 
   /**
-   * A dispute as the catalogue keeps it.
+   * A stored dispute.
    *
-   * @param state the word of a state of {@link io.seatkeeper.server.payment.Dispute}
+   * @param state the lower-case name of a state of {@link io.seatkeeper.server.payment.Dispute}
    * @param openedAt ISO 8601 in UTC
-   * @param answerBy until when the organiser can answer; null when there is nothing to answer
+   * @param answerBy the organiser's deadline for responding; null if no response is needed
    */
   @Json
   public record KeptDispute(
@@ -55,7 +55,6 @@ public final class DisputeBodies {
               format = "date-time")
           @Nullable String answerBy) {}
 
-  /** All disputes of a workspace. */
   @Json
   @ResponseSchema
   public record Disputes(List<DisputedPayment> items) {}

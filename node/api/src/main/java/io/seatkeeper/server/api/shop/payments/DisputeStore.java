@@ -66,7 +66,7 @@ public final class DisputeStore implements DisputeDesk {
   /** A dispute takes some months; nobody needs an old one. */
   private static final Duration KEPT = Duration.ofDays(400);
 
-  /** Open ones first, by when they must be answered; then the latest. */
+  /** Open ones first, by response deadline; then the newest. */
   private static final Comparator<DisputedPayment> URGENT_FIRST =
       Comparator.comparing(
               (DisputedPayment each) -> each.answerBy() == null ? "~" : each.answerBy())
@@ -134,10 +134,9 @@ public final class DisputeStore implements DisputeDesk {
         .collect(Collectors.toSet());
   }
 
-  /** A dispute whose money is the buyer's. */
   record Lost(OrderName order, Dispute dispute) {}
 
-  /** All of them, in all workspaces. */
+  /** Covers all workspaces. */
   List<Lost> lost() {
     return catalogue.read(ShardView::workspaces).stream()
         .flatMap(workspace -> documents.all(workspace.workspace()).entrySet().stream())
@@ -161,7 +160,7 @@ public final class DisputeStore implements DisputeDesk {
             answerBy == null ? null : Instant.parse(answerBy).toEpochMilli()));
   }
 
-  /** How many wait for an answer, in all workspaces. */
+  /** Counts the disputes that await a response, in all workspaces. */
   long countOpen() {
     return catalogue.read(ShardView::workspaces).stream()
         .flatMap(workspace -> documents.all(workspace.workspace()).values().stream())

@@ -76,7 +76,6 @@ public final class EventCancellationEndpoints {
     return ApiResponse.json(200, count.progress(said));
   }
 
-  /** Counts the orders of a show by how far they are. */
   private static final class Count {
     private final int event;
     private int left;
@@ -103,8 +102,8 @@ public final class EventCancellationEndpoints {
     }
 
     /**
-     * Whether an order that lives on in other shows got its money back for this one. It did not
-     * where its buyer had moved to another date before.
+     * Whether an order that keeps places in other events was refunded for this one. False if its
+     * buyer had moved to another date earlier.
      */
     private boolean isReturned(OrderView order) {
       EventRevenueView money = EventRevenueView.NONE.plus(order, event);

@@ -37,7 +37,7 @@ public final class EventCancellationTask {
 
   private static final long EVERY_MILLIS = 1000;
 
-  /** Orders cancelled in one go: those who still buy elsewhere are not to wait for them. */
+  /** Orders cancelled per round, limited so that other sales are not delayed. */
   private static final int BATCH = 500;
 
   private final ShardRouter shards;
@@ -96,10 +96,10 @@ public final class EventCancellationTask {
   }
 
   /**
-   * What is left to do of a show.
+   * The remaining work for a cancelled event.
    *
-   * @param steps what frees the places of its orders
-   * @param due orders whose money is to be returned
+   * @param steps the commands that release its orders' places
+   * @param due the orders with a refund due
    */
   private record Work(int number, boolean closed, List<OrderCommand> steps, List<String> due) {
     static final Work NOTHING = new Work(0, true, List.of(), List.of());

@@ -11,12 +11,12 @@ final class Iban {
 
   private Iban() {}
 
-  /** As computers write it: without spaces, in capital letters. */
+  /** Returns the electronic format: upper case, without spaces. */
   static String plain(String typed) {
     return typed.replaceAll("[\\s\\u00a0-]", "").toUpperCase(Locale.ROOT);
   }
 
-  /** Whether a plain one is right, as far as its check digits tell. */
+  /** Checks the format and check digits of a normalised IBAN. */
   static boolean isRight(String plain) {
     if (!FORM.matcher(plain).matches()) {
       return false;
@@ -28,7 +28,7 @@ final class Iban {
     return new BigInteger(digits.toString()).mod(CHECK).intValue() == 1;
   }
 
-  /** In groups of four, for people. */
+  /** Returns the print format, in groups of four. */
   static String grouped(String plain) {
     return plain.replaceAll("(.{4})(?=.)", "$1 ");
   }

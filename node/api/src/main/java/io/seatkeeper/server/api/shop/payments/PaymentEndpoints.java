@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Endpoints for buyers' payments and shops' refunds through the workspace's payment provider. */
 public final class PaymentEndpoints {
-  /** How long a buyer's request waits for the payment; then the buyer looks at the order. */
+  /** The maximum wait for a payment; after it, the buyer polls the order. */
   private static final long PATIENCE_MILLIS = 5_000;
 
   private final OrderService orderService;
@@ -78,10 +78,9 @@ public final class PaymentEndpoints {
   }
 
   /**
-   * A payment under way.
+   * A payment in progress.
    *
-   * @param ofDifference whether it pays what a changed order costs more
-   * @param patienceMillis how long to wait for it
+   * @param ofDifference whether it pays the additional cost of a corrected order
    */
   private record Begun(
       String event,
@@ -157,7 +156,7 @@ public final class PaymentEndpoints {
     return new Begun(event.key(), reference, owes, flight, patienceMillis(name));
   }
 
-  /** In a long line, a buyer hears of it at once. */
+  /** If the queue is long, the buyer gets a response immediately. */
   private long patienceMillis(OrderName name) {
     PaymentQueuePosition line = payments.isWaiting(name) ? payments.ahead(name) : null;
     return line == null || line.waitMillis() < PATIENCE_MILLIS ? PATIENCE_MILLIS : 1;
@@ -173,8 +172,8 @@ public final class PaymentEndpoints {
   }
 
   /**
-   * Whether the order's total is all that a buyer has to pay. What is of an event without prices
-   * costs nothing here, and may cost a lot in the shop.
+   * Whether the order's total is all that the buyer has to pay. Tickets of an event without prices
+   * are free here, but the shop may charge for them.
    */
   private boolean isPaidHere(EventMetadata event, OrderView order) {
     return (!order.isFree() || providers.of(event.mode()) != null || methods.isPaidLater(event))
@@ -195,7 +194,7 @@ public final class PaymentEndpoints {
     }
   }
 
-  /** The payment goes on when the buyer's patience ends: only the waiting is over. */
+  /** A timeout ends only the wait; the payment continues. */
   private void await(Exchange exchange, Begun begun) {
     var _ =
         begun
@@ -210,7 +209,7 @@ public final class PaymentEndpoints {
   private void answer(
       Exchange exchange, Begun begun, @Nullable Standing standing, @Nullable Throwable failure) {
     if (begun.ofDifference && standing instanceof Declined) {
-      // The order stays as it is, so that it cannot tell this.
+      // The order is unchanged, so its state cannot report the decline.
       exchange.refuse(
           Problem.of(
               ProblemCode.CARD_DECLINED,
@@ -223,7 +222,10 @@ public final class PaymentEndpoints {
     }
   }
 
-  /** What a buyer is told of a payment that stopped: no failure of one step speaks for them all. */
+  /**
+   * Reports unavailability as an unknown outcome, because earlier steps of the payment may have
+   * succeeded.
+   */
   static Problem halfWay(Throwable failure) {
     Problem problem = Problems.of(failure);
     return problem.status() == 503

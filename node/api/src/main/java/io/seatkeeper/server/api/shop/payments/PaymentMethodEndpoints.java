@@ -42,7 +42,7 @@ public final class PaymentMethodEndpoints {
   private final Predicate<EventMetadata> asksMail;
 
   /**
-   * @param asksMail whether an event's page sells only to who says a mail address
+   * @param asksMail whether an event's page requires an email address
    */
   public PaymentMethodEndpoints(
       OrderService orderService,
@@ -77,7 +77,7 @@ public final class PaymentMethodEndpoints {
     return routes;
   }
 
-  /** Only the shop reads all that it told. */
+  /** Only the secret key reveals the full settings. */
   private ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<Ways> kept) {
     Credential credential = exchange.credentialOrNull();
     boolean shop =

@@ -16,7 +16,7 @@ public final class PaymentMethodRequests {
 
   private PaymentMethodRequests() {}
 
-  /** How an event can be paid. */
+  /** An event's payment method settings. */
   @Json
   @ApiDoc("Omitted payment methods are not offered, except cards.")
   public record Ways(
@@ -32,7 +32,9 @@ public final class PaymentMethodRequests {
     }
   }
 
-  /** Payment by bank transfer. It is offered as long as its time ends before the show begins. */
+  /**
+   * Payment by bank transfer. It is offered only while its deadline is not after the event's start.
+   */
   @Json
   @ApiDoc
   public record BankTransfer(
@@ -48,7 +50,6 @@ public final class PaymentMethodRequests {
       @ApiDoc("Additional payment instructions.") @FieldLimits(most = EventDetailsBodies.NOTES)
           @Nullable String text) {}
 
-  /** Payment at the counter. */
   @Json
   @ApiDoc("Specify hours, days or both. The earlier deadline applies.")
   public record Counter(
@@ -61,11 +62,7 @@ public final class PaymentMethodRequests {
       @ApiDoc("Where and when buyers can pay.") @FieldLimits(most = EventDetailsBodies.NOTES)
           @Nullable String text) {}
 
-  /**
-   * Ways as they are kept; what only the shop may see is null to others.
-   *
-   * @param seller from whom buyers buy
-   */
+  /** An event's payment methods. The full settings are null without the secret key. */
   @Json
   @ResponseSchema
   public record KeptWays(
@@ -81,7 +78,6 @@ public final class PaymentMethodRequests {
           boolean asksMail,
       @Nullable Ways ways) {}
 
-  /** A way in which the event's page sells now. */
   @Json
   @ResponseSchema
   public record OfferedWay(
@@ -113,7 +109,6 @@ public final class PaymentMethodRequests {
       @ApiDoc("The organiser's additional payment instructions.") @Nullable String text,
       @Nullable GiroCode giroCode) {}
 
-  /** A QR code that fills in a transfer. */
   @Json
   @ResponseSchema
   public record GiroCode(

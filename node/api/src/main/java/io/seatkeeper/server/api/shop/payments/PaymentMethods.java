@@ -84,13 +84,13 @@ public final class PaymentMethods {
         .orElse("");
   }
 
-  /** Whether the event's page can sell by one of the house's own ways. */
+  /** Whether the event accepts bank transfers or payment at the counter. */
   boolean isPaidLater(EventMetadata metadata) {
     Ways ways = of(metadata);
     return ways.transfer() != null || ways.counter() != null;
   }
 
-  /** What a buyer who orders now can choose from. */
+  /** Returns the methods available for an order placed now. */
   List<OfferedWay> offered(EventMetadata metadata, Instant now) {
     List<OfferedWay> offered = new ArrayList<>();
     if (of(metadata).hasCard() && policy.test(metadata.mode())) {
@@ -110,7 +110,6 @@ public final class PaymentMethods {
     return isPaidLater(event) && offered(event, now).isEmpty();
   }
 
-  /** The zone in which the venue tells times. */
   String timeZone(EventMetadata metadata) {
     return times(metadata).zone().getId();
   }
@@ -119,7 +118,7 @@ public final class PaymentMethods {
     return ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record());
   }
 
-  /** Until when an order must be paid that way; null where it cannot be. */
+  /** Returns null if the order cannot be paid by this method. */
   @Nullable Instant until(EventMetadata metadata, Way way, Instant ordered) {
     Ways ways = of(metadata);
     ShowTimeParser parser = times(metadata);
@@ -163,7 +162,7 @@ public final class PaymentMethods {
   public Instructions instructions(
       EventMetadata metadata, OrderView order, OfflinePayment payment) {
     Ways told = of(metadata);
-    // The organiser may have taken the way back since somebody chose it.
+    // The organiser may have disabled the method since the buyer chose it.
     BankTransfer to = payment.way() == Way.TRANSFER ? told.transfer() : null;
     String counter = told.counter() == null ? null : told.counter().text();
     return new Instructions(

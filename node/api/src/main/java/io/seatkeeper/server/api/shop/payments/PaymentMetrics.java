@@ -18,37 +18,37 @@ public final class PaymentMetrics {
       MetricRegistry metricRegistry,
       PaymentProcessor payments,
       PaymentReconciler paymentReconciler) {
-    metricRegistry.gauge("payments.under.way", "Payments that buyers wait for", payments::underWay);
-    metricRegistry.gauge("payments.line", "Payments that wait for their turn", payments::waiting);
+    metricRegistry.gauge("payments.under.way", "Buyers' payments in progress", payments::underWay);
+    metricRegistry.gauge("payments.line", "Queued payments", payments::waiting);
     metricRegistry.gauge(
         "payments.line.seconds",
-        "About how long whoever pays now waits for a turn",
+        "Estimated queue wait for a new payment",
         () -> payments.waitMillis() / 1000.0);
     metricRegistry.counter(
-        "payments.unanswered", "Provider calls that had no answer in time", payments::unanswered);
+        "payments.unanswered", "Provider calls that timed out", payments::unanswered);
     metricRegistry.counter(
         "payments.refused",
-        "Provider calls refused because the shop's keys or prices are wrong",
+        "Provider calls rejected because the shop's keys or prices are wrong",
         payments::refused);
     metricRegistry.counter(
         "payments.returned.at.once",
-        "Second payments of an order that the provider was told to return",
+        "Duplicate payments submitted for an immediate refund",
         payments::returnedAtOnce);
     metricRegistry.gauge(
         "payments.waiting",
-        "Orders whose payment may need looking after",
+        "Orders whose payment may need reconciliation",
         paymentReconciler::waiting);
     metricRegistry.counter(
-        "payments.settler.asked", "Orders the settler has asked about", paymentReconciler::asked);
+        "payments.settler.asked", "Provider lookups by the reconciler", paymentReconciler::asked);
   }
 
   static void watch(MetricRegistry metricRegistry, ShardRouter shards, DisputeStore disputes) {
     metricRegistry.gauge(
         "refunds.failed",
-        "Orders whose refund came back and whose money is still due",
+        "Orders whose refund failed and is still due",
         () -> shards.ofEvents().stream().mapToLong(PaymentMetrics::failed).sum());
     metricRegistry.gauge(
-        "disputes.open", "Disputes that wait for the organiser's answer", disputes::countOpen);
+        "disputes.open", "Disputes awaiting the organiser's response", disputes::countOpen);
   }
 
   private static long failed(Shard shard) {
@@ -63,7 +63,7 @@ public final class PaymentMetrics {
         .count();
   }
 
-  /** Whether a refund of what is due was tried, and came back: a person returns it otherwise. */
+  /** Whether a refund is due and has bounced, so that staff must return it by other means. */
   static boolean hasFailed(OrderView order) {
     return order.refundDue() > 0 && !order.marks().failedRefunds().isEmpty();
   }

@@ -26,7 +26,6 @@ public final class PaymentWebhookEndpoint {
     this.providers = providers;
   }
 
-  /** That a message was taken. */
   @io.avaje.jsonb.Json
   @ResponseSchema
   record Received(boolean received) {}

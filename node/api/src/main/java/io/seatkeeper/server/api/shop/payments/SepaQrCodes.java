@@ -22,10 +22,10 @@ final class SepaQrCodes {
   private SepaQrCodes() {}
 
   /**
-   * The code of a transfer; null where banks have none for it.
+   * Returns the code for a transfer; null if the standard does not support it.
    *
    * @param amount in minor units
-   * @param purpose the text that the money comes with
+   * @param purpose the remittance text
    */
   static @Nullable GiroCode of(BankTransfer to, String currency, long amount, String purpose) {
     String iban = to.iban();

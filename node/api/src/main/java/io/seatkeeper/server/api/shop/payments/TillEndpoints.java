@@ -117,7 +117,7 @@ public final class TillEndpoints {
       throw Problems.invalidValue(
           "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
-    // Who asks again under the same key gets the till that was opened then.
+    // A retry with the same idempotency key gets the same till.
     long named = exchange.keys().requestKey("tills", null).identityHigh();
     String digits = "0".repeat(ID) + Long.toString(named >>> 1, Character.MAX_RADIX);
     String id = digits.substring(digits.length() - ID);
@@ -172,7 +172,7 @@ public final class TillEndpoints {
     }
   }
 
-  /** Whoever asks again finds the difference paid. */
+  /** Detects a repeated request to pay the difference. */
   private static boolean isLastPaidAt(OrderView order, OfflinePayment wanted) {
     List<FurtherPayment> further = order.corrections().payments();
     return !further.isEmpty() && further.getLast().payment().startsWith(wanted.reference() + "/");
@@ -203,7 +203,7 @@ public final class TillEndpoints {
     return orderService.event(WorkspaceScope.of(exchange), key, reference);
   }
 
-  /** The till may have been closed meanwhile: it is counted with this money, too. */
+  /** If the till was closed meanwhile, its totals are updated to include this transaction. */
   private ApiResponse shown(
       Exchange exchange, EventMetadata metadata, String till, String reference)
       throws InterruptedException {

@@ -15,7 +15,6 @@ public final class TillRequests {
 
   private TillRequests() {}
 
-  /** A till to open. */
   @Json
   @ApiDoc
   public record NewTill(
@@ -23,7 +22,6 @@ public final class TillRequests {
       @ApiDoc("The till's currency, ISO 4217.") @FieldLimits(least = 3, most = 3) String currency,
       @ApiDoc("The opening float, in minor units.") @FieldLimits(most = MAX_CASH) long change) {}
 
-  /** Money for an order that somebody at a till has taken. */
   @Json
   @ApiDoc
   public record TillPayment(
@@ -35,7 +33,6 @@ public final class TillRequests {
           @FieldLimits(words = {"cash", "terminal"})
           String way) {}
 
-  /** An order whose money somebody at a till has returned. */
   @Json
   @ApiDoc("Refunds the full amount due.")
   public record TillRefund(
@@ -47,7 +44,6 @@ public final class TillRequests {
           @FieldLimits(words = {"cash", "terminal"})
           String way) {}
 
-  /** A till to close. */
   @Json
   @ApiDoc
   public record TillClosing(
@@ -55,7 +51,7 @@ public final class TillRequests {
           long counted) {}
 
   /**
-   * A till as the catalogue keeps it: its sums are those of its orders, until it is closed.
+   * A stored till. Until it is closed, its sums are computed from its orders.
    *
    * @param closedAt null while it is open
    */
@@ -71,13 +67,13 @@ public final class TillRequests {
     static final KeptTill NONE = new KeptTill("", "", 0, "", null, 0, null);
   }
 
-  /** An order from elsewhere that is paid at a till: no other one may take its money. */
+  /** A till's exclusive claim to collect the payment of an order placed elsewhere. */
   @Json
   public record Collected(String till, String way) {
     static final Collected NONE = new Collected("", "");
   }
 
-  /** What a till has taken and returned, in minor units. */
+  /** A till's payments and refunds, in minor units. */
   @Json
   @ResponseSchema
   public record TillSums(
@@ -98,7 +94,6 @@ public final class TillRequests {
     }
   }
 
-  /** A till as people see it. */
   @Json
   @ResponseSchema
   public record Till(
@@ -121,7 +116,6 @@ public final class TillRequests {
   @ResponseSchema
   public record Tills(@ApiDoc("The tills.") List<Till> items) {}
 
-  /** A page of tills. */
   @Json
   @ResponseSchema
   public record TillPage(

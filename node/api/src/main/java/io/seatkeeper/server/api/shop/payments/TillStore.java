@@ -110,7 +110,7 @@ public final class TillStore {
   }
 
   /**
-   * How an order's own payment came, in a word of the API: also where it was paid later, at a till.
+   * Returns the API name of an order's payment method, or of the till's if it was paid there later.
    */
   public String paidBy(OrderView order) {
     Collected collection = totals.collectionOf(order);
@@ -142,7 +142,7 @@ public final class TillStore {
         closed ? till.counted() - expected : null);
   }
 
-  /** Opens a till; who asks again under the same id gets the same. */
+  /** Opens a till; a repeated id returns the existing one. */
   Till open(String workspace, String id, NewTill wanted) throws InterruptedException {
     KeptTill till =
         new KeptTill(wanted.name(), wanted.currency(), wanted.change(), now(), null, 0, null);
@@ -162,9 +162,9 @@ public final class TillStore {
   }
 
   /**
-   * A till that can take money of a currency.
+   * Checks that a till is open and uses a currency.
    *
-   * @throws ProblemException when there is none
+   * @throws ProblemException otherwise
    */
   void requireOpen(String workspace, String id, String currency) {
     Kept<KeptTill> kept = tills.of(workspace, id);
@@ -194,10 +194,9 @@ public final class TillStore {
   }
 
   /**
-   * Notes at which till an order from elsewhere is paid, before it is: so two tills cannot both
-   * count its money.
+   * Claims an order for a till before it is paid, so that two tills cannot both count its payment.
    *
-   * @param order the order's place among the workspace's
+   * @param order from {@link TillTotals#name}
    */
   void collect(String workspace, String order, String till, Way way) throws InterruptedException {
     Collected wanted = new Collected(till, way.word());
@@ -244,8 +243,8 @@ public final class TillStore {
   }
 
   /**
-   * Writes down the sums of a closed till. Whoever took money while it was closed does so again, so
-   * that nothing is left out.
+   * Stores the sums of a closed till. A transaction that raced with the closing calls this again,
+   * so that nothing is missed.
    */
   void settle(String workspace, String id) throws InterruptedException {
     KeptTill till = tills.of(workspace, id).record();
@@ -269,7 +268,7 @@ public final class TillStore {
   }
 
   /**
-   * Refuses to delete an event with whose orders an open till is counted.
+   * Rejects the deletion of an event whose orders count towards an open till.
    *
    * @throws ProblemException when there is one
    */
@@ -287,7 +286,7 @@ public final class TillStore {
     }
   }
 
-  /** Forgets where the orders of an event were paid that is forgotten, and counted before. */
+  /** Removes the tills' claims on the orders of a purged event, which were already counted. */
   public void removeCollectedOrders(EventMetadata metadata) throws InterruptedException {
     for (String order : collected.names(metadata.workspace(), metadata.group() + ".")) {
       if (metadata.shard().read(view -> !hasOrder(view, metadata.workspace(), order))) {

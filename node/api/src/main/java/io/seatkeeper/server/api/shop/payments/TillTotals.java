@@ -37,7 +37,7 @@ final class TillTotals implements OrderProjection {
       WHERE workspace = ?1 AND till = ?2
       """;
 
-  /** States in which the money of a till's own sale was not returned, or not all of it. */
+  /** The states in which the payment of a till's own sale counts as taken. */
   private static final Set<OrderState> TAKEN =
       Set.of(OrderState.CONFIRMED, OrderState.CAPTURED, OrderState.REFUND_DUE, OrderState.REFUNDED);
 
@@ -86,7 +86,6 @@ final class TillTotals implements OrderProjection {
     }
   }
 
-  /** The sums of one till. */
   TillSums of(String workspace, String till) {
     List<OrderKey> keys =
         index.query(sql -> sql.list(ORDERS_OF_TILL, OrderIndex::key, workspace, till));
@@ -109,19 +108,19 @@ final class TillTotals implements OrderProjection {
     return sums;
   }
 
-  /** Where an order that was to be paid later is paid; null if at no till. */
+  /** Returns the claim on a pay-later order; null if no till collects it. */
   @Nullable Collected collectionOf(OrderView order) {
     Kept<Collected> kept =
         OfflinePayment.later(order) == null ? null : collected.of(order.workspace(), name(order));
     return kept == null || kept.revision() == 0 ? null : kept.record();
   }
 
-  /** The name of the paper that says which till takes an order's money. */
+  /** Returns the name of the document that records which till collects an order's payment. */
   static String name(OrderView order) {
     return order.group() + "." + order.reference();
   }
 
-  /** The order with such a name; a group has no dot. */
+  /** The inverse of {@link #name}; a group has no dot. */
   static OrderKey key(String name) {
     int dot = name.indexOf('.');
     return new OrderKey(name.substring(0, dot), name.substring(dot + 1));

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The till and the payment method of a payment or refund. */
 public record TillTransaction(Way way, String till) {
-  /** What the reference of a payment or refund says; null when it names no till. */
+  /** Parses the reference of a payment or refund; null if it names no till. */
   public static @Nullable TillTransaction of(String reference) {
     String[] parts = reference.split("/", 3);
     Way way = parts.length == 3 ? Way.named(parts[0]) : null;

@@ -45,7 +45,7 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
           .thenComparingLong(AuditRecord::index)
           .thenComparing(record -> record.change() instanceof OrderChanged);
 
-  /** How an order stood, the first time first; none when it was never paid for what it had. */
+  /** Returns an order's revisions, oldest first; empty if its places were never paid. */
   public List<OrderRevision> of(OrderView order) {
     if (isAsPaid(order)) {
       return List.of(asPaid(order));
@@ -57,7 +57,7 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
     return turns(order, records);
   }
 
-  /** The same of many orders: each trail is read once. By reference. */
+  /** Returns the revisions of many orders by reference, reading each audit log once. */
   public Map<String, List<OrderRevision>> of(List<OrderView> orders) {
     Map<String, List<AuditRecord>> records = new HashMap<>();
     Set<Integer> events = new TreeSet<>();
@@ -108,7 +108,6 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
     };
   }
 
-  /** Takes records one by one. */
   private interface Taker {
     void take(AuditRecord record);
   }
@@ -134,7 +133,7 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
     List<Taken> taken = new ArrayList<>();
     int returned = 0;
     for (AuditRecord record : laterSales.withHistory(order, records)) {
-      // The trail may know more by now than the order that was read.
+      // The audit log may be ahead of the order that was read.
       if (record.wallMillis() > order.changedWallMillis()) {
         break;
       }
@@ -157,7 +156,7 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
         taken.clear();
       }
     }
-    // A trail of another machine may begin later than the order.
+    // Another node's audit log may begin later than the order.
     return turns.isEmpty() && order.isPaid() ? List.of(asPaid(order)) : turns;
   }
 }

@@ -66,11 +66,11 @@ public final class PaidOrders {
   }
 
   /**
-   * An order with all that it ever cost.
+   * An order with its full history of charges.
    *
-   * @param changes what its receipts are made of, the first one first
-   * @param shows finds its events by their numbers
-   * @param lines words its lines
+   * @param changes the amounts of its receipts, oldest first
+   * @param shows looks up its events by number
+   * @param lines maps its lines to their API form
    */
   public record Account(
       OrderView order,
@@ -79,9 +79,9 @@ public final class PaidOrders {
       Function<OrderLine, Line> lines) {}
 
   /**
-   * Tells of each order that has or had tickets of an event.
+   * Visits each order that has or had tickets for an event.
    *
-   * @param listener is found by the event's number
+   * @param listener returns the visitor, given the event's number
    */
   public void tellOfEvent(String key, Credential asking, IntFunction<Consumer<Account>> listener) {
     Source source = ofEvent(key, asking).getFirst();
@@ -89,8 +89,8 @@ public final class PaidOrders {
   }
 
   /**
-   * Tells of each order of a workspace that gained or lost tickets on some days, once. Orders of
-   * nearby days may be among them.
+   * Visits once each order that gained or lost tickets in a date range. Orders of nearby days may
+   * be included.
    */
   public void tellOfDays(
       String workspace, LocalDate from, LocalDate until, Consumer<Account> listener) {

@@ -47,7 +47,7 @@ final class ReceiptBuilder {
   private final Map<Integer, Event> events = new HashMap<>();
 
   /**
-   * @param home where the orders' events are; null when that is not known
+   * @param home the shard of the orders' events; null if unknown
    */
   ReceiptBuilder(
       String workspace,
@@ -113,9 +113,9 @@ final class ReceiptBuilder {
   }
 
   /**
-   * The taxes of an order's first event; null when it has none.
+   * Returns the taxes of an order's first event; null if it has none.
    *
-   * @param turns how it stood since it was paid; none when it never was
+   * @param turns its revisions since payment; empty if it was never paid
    */
   @Nullable Taxes taxes(OrderView order, List<OrderRevision> turns) {
     return rates(order, turns).apply(order.event()).taxes();
@@ -132,7 +132,7 @@ final class ReceiptBuilder {
     };
   }
 
-  /** The receipts of an order; none when it was never paid for what it had. */
+  /** Empty if the order's places were never paid. */
   List<Receipt> receipts(OrderView order, List<OrderRevision> turns) {
     if (turns.isEmpty()) {
       return List.of();
@@ -170,7 +170,7 @@ final class ReceiptBuilder {
     return receipts;
   }
 
-  /** The charges behind an order's receipts; {@code turns} must not be empty. */
+  /** Returns the charges behind an order's receipts. Requires at least one revision. */
   List<ReceiptAmounts> changes(OrderView order, List<OrderRevision> turns) {
     return OrderChargeReplay.changes(
         order, turns, rates(order, turns), isIncluded(taxes(order, turns)));

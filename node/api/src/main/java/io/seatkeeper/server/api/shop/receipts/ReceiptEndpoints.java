@@ -46,9 +46,6 @@ public final class ReceiptEndpoints {
   private final BuyerRetentionPolicy policy;
   private final PageTexts texts;
 
-  /**
-   * @param texts what is printed on receipts besides names and figures
-   */
   public ReceiptEndpoints(
       OrderService orders,
       ReceiptService receipts,

@@ -62,7 +62,7 @@ public final class ReceiptNumbers {
   private final DocumentStore<CheckoutSettings> settings;
   private final Map<Integer, String> beginnings = new ConcurrentHashMap<>();
 
-  /** Which of the events with one key an event is, from 1. */
+  /** An event's ordinal among those that have had its key, from 1. */
   @io.avaje.jsonb.Json
   record Series(int series) {}
 
@@ -130,8 +130,8 @@ public final class ReceiptNumbers {
   }
 
   /**
-   * Deleted events that sold nothing are forgotten without a trace, so counting them again would
-   * give another number. It is stored before a receipt first shows it.
+   * Deleted events that sold nothing are purged without a trace, so counting again could give
+   * another number. It is therefore stored before a receipt first shows it.
    */
   private int series(String workspace, int number, String key) {
     int series = stored(workspace, number);
@@ -165,7 +165,6 @@ public final class ReceiptNumbers {
     }
   }
 
-  /** The number of a correction. */
   static String correction(String first, int count) {
     return first + "-" + count;
   }

@@ -47,9 +47,9 @@ final class ReceiptRows implements TableRows {
   private boolean finished;
 
   /**
-   * An event whose receipts are wanted.
+   * An event whose receipts are exported.
    *
-   * @param home where it is; null when it was deleted
+   * @param home its shard; null if it was deleted
    * @param otherDates further events whose tax rates its orders can have
    */
   record Source(
@@ -59,9 +59,7 @@ final class ReceiptRows implements TableRows {
       Supplier<Stream<OrderView>> orders) {}
 
   /**
-   * A table to be filled.
-   *
-   * @param month what the dates of the wanted receipts begin with; empty for all
+   * @param month the prefix of the receipts' dates; empty for all
    */
   ReceiptRows(
       String workspace,

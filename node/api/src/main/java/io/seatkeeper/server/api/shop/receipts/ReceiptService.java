@@ -63,7 +63,7 @@ public final class ReceiptService {
     return history;
   }
 
-  /** The page of an order's receipts, by that of the order. */
+  /** Derives the link to the receipt page from the link to the order's page. */
   public static String page(String ofOrder) {
     return ofOrder.replace("?key=", "/receipt?key=");
   }
@@ -73,7 +73,6 @@ public final class ReceiptService {
     return rates.of(workspace, events);
   }
 
-  /** The receipts of an order, for who may see it. */
   public Receipts of(Shown shown, String origin) {
     OrderView order = shown.order();
     ReceiptBuilder builder = maker(shown.workspace(), shown.home());
@@ -119,7 +118,6 @@ public final class ReceiptService {
         : new Recipient(buyer.buyer().name(), "", "");
   }
 
-  /** Makes receipts of a workspace's orders. */
   ReceiptBuilder maker(String workspace, @Nullable Shard home) {
     return new ReceiptBuilder(
         workspace, home, new OrderMapper(archive, home), receiptWordingArchive, taxes, numbers);

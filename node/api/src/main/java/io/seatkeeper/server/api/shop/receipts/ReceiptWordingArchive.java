@@ -118,7 +118,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     };
   }
 
-  /** Stores nothing for a command that is refused: a refused request changes no state. */
+  /** Stores nothing for a rejected command, which must change no state. */
   private @Nullable Refused freeze(Shard shard, int number, Command command)
       throws InterruptedException {
     long lastIssued = lastIssued(shard, number);
@@ -137,7 +137,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     return refused;
   }
 
-  /** No receipt with something of an event is later than this; 0 when there is none. */
+  /** Returns an upper bound for the time of an event's receipts; 0 if it has none. */
   static long lastIssued(Shard shard, int event) {
     CommandDispatcher.catchUp(List.of(shard), CATCH_UP);
     return shard.read(view -> view.orders(event)).stream()
@@ -167,7 +167,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     histories.change(workspace, name, history -> history.with(version));
   }
 
-  /** What an event's state says of it now. */
+  /** An event's identity and current wording, from the engine's state. */
   record Named(String workspace, String key, String chart, boolean deleted, EventWording wording) {
     static Named of(EventView event) {
       Map<String, String> types = new TreeMap<>();
@@ -182,7 +182,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     }
   }
 
-  /** The event with a number, also a forgotten one; null when nothing is kept of it. */
+  /** Also finds purged events; null if nothing is stored any more. */
   @Nullable Named find(@Nullable Shard home, int number) {
     Named living = archive.living(home, number, Named::of);
     Named gone = living == null ? archive.deleted(number, Named::of) : null;
@@ -191,7 +191,10 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
         : new Named(gone.workspace, gone.key, gone.chart, true, gone.wording);
   }
 
-  /** What a receipt issued now says of an event. The key of a deleted one may be another's. */
+  /**
+   * Returns the wording for a receipt issued now. A deleted event's key may belong to another
+   * event.
+   */
   EventWording current(Named event) {
     return wording(event, shows.of(event.workspace, event.key).record());
   }

@@ -42,7 +42,6 @@ public final class SellerEndpoints {
             .handle(this::set));
   }
 
-  /** What buyers read of a workspace's seller. */
   public Seller of(String workspace) {
     return folder.of(workspace, NAME).record();
   }

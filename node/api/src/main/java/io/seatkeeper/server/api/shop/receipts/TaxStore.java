@@ -54,9 +54,9 @@ public final class TaxStore {
   }
 
   /**
-   * Tells the taxes of the orders from now on.
+   * Sets the taxes for future orders.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
   void tell(EventMetadata event, Taxes taxes) throws InterruptedException {
     tell(
@@ -88,7 +88,7 @@ public final class TaxStore {
     folder.store(workspace, name, kept.revision(), longer);
   }
 
-  /** Has an event of another workspace begin with the taxes of this one. */
+  /** Copies an event's latest taxes to an event of another workspace, unless that has some. */
   public void hand(String workspace, int event, String toWorkspace, int toEvent)
       throws InterruptedException {
     TaxVersion latest = of(workspace, event).latest();

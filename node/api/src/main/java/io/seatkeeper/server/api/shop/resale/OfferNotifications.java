@@ -67,7 +67,7 @@ final class OfferNotifications {
     this.outbox = new MailOutbox(personalData, time);
   }
 
-  /** Forgets the earlier rounds of all other events. */
+  /** Drops the state of all other events. */
   void watchOnly(Set<Integer> events) {
     watched.keySet().retainAll(events);
   }

@@ -174,7 +174,7 @@ record RecipientEmails(
                 pages + link.path));
   }
 
-  /** All that were sent to a recipient's address. */
+  /** Returns the links of all tickets sent to a recipient's address. */
   private List<Link> links(Stored stored) {
     return recipients.withAddress(stored.workspace(), stored.recipient().mail()).stream()
         .flatMap(each -> Stream.ofNullable(link(each)))

@@ -123,8 +123,8 @@ final class RecipientNotifications implements ContactMails.Audience {
   }
 
   /**
-   * Queues the emails that the tickets of some orders need now, and erases who has passed theirs
-   * on.
+   * Queues the emails that the tickets of some orders need now, and erases recipients who have
+   * passed theirs on.
    *
    * @return false while an erasure waits for its email
    */
@@ -213,7 +213,7 @@ final class RecipientNotifications implements ContactMails.Audience {
     return changed ? NotificationService.UPDATED : null;
   }
 
-  /** The changes that make an event's recipients last until another time. */
+  /** Returns the changes that set the end of retention for an event's recipients. */
   Stream<PersonalDataChange> keepingUntil(EventMetadata event, long endsWallMillis) {
     return recipients.ofGroup(event.workspace(), event.group()).stream()
         .filter(

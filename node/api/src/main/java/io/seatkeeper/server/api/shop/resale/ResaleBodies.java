@@ -18,7 +18,6 @@ public final class ResaleBodies {
 
   private ResaleBodies() {}
 
-  /** Somebody who wants to join. */
   @Json
   @ApiDoc
   public record NewEntry(
@@ -36,7 +35,6 @@ public final class ResaleBodies {
           @Nullable String language,
       @Nullable QueuePlace queue) {}
 
-  /** A place in the waiting room. */
   @Json
   @ApiDoc("The fan's place in the event's waiting room, whose position the waiting list keeps.")
   public record QueuePlace(
@@ -66,7 +64,6 @@ public final class ResaleBodies {
           @FieldLimits(most = 200)
           @Nullable String name) {}
 
-  /** A waiting list entry. */
   @Json
   @ResponseSchema(as = "WaitingListEntry")
   public record Entry(
@@ -109,7 +106,6 @@ public final class ResaleBodies {
           @Nullable String mail,
       @Nullable OfferPrice price) {}
 
-  /** The cost of an offer. */
   @Json
   @ResponseSchema("The offer at today's prices; absent while it cannot be bought.")
   public record OfferPrice(
@@ -118,7 +114,6 @@ public final class ResaleBodies {
       @ApiDoc("ISO 4217; empty for a free event.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
-  /** A seat or standing area in an offer. */
   @Json
   @ResponseSchema
   public record OfferedPlace(
@@ -138,7 +133,6 @@ public final class ResaleBodies {
       @ApiDoc("Whether the event has seats, as opposed to only standing areas.") boolean seated,
       @ApiDoc("The event's categories.") List<ListCategory> categories) {}
 
-  /** A category that a fan can choose. */
   @Json
   @ResponseSchema(as = "WaitingListCategory")
   public record ListCategory(
@@ -165,7 +159,6 @@ public final class ResaleBodies {
       @ApiDoc("Whether a mail server is set up, which the waiting list and transfers need.")
           boolean sendsMail) {}
 
-  /** The demand for one category. */
   @Json
   @ResponseSchema
   public record CategoryDemand(

@@ -186,7 +186,7 @@ final class ResaleTask {
     retainedUntil = ends;
   }
 
-  /** The batch size is even, so an email and its note are written together. */
+  /** The batch size is even, so that an email and its contact's update are written together. */
   static void change(PersonalDataStore people, Stream<PersonalDataChange> changes)
       throws InterruptedException {
     for (List<PersonalDataChange> batch : changes.gather(Gatherers.windowFixed(BATCH)).toList()) {

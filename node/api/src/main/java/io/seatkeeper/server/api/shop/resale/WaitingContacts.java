@@ -80,7 +80,7 @@ public final class WaitingContacts {
         .toList();
   }
 
-  /** The changes that make an event's confirmed contacts last until another time. */
+  /** Returns the changes that set the end of retention for an event's confirmed contacts. */
   Stream<PersonalDataChange> keepingUntil(EventMetadata event, long endsWallMillis) {
     return people.records(event.workspace(), KIND, event.key() + "/").stream()
         .filter(record -> record.endsWallMillis() != endsWallMillis && KIND.parse(record).confirmed)

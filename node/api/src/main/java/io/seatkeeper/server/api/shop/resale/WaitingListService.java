@@ -227,7 +227,7 @@ final class WaitingListService {
     return "waiting/" + event.key() + "/" + event.number();
   }
 
-  /** After the hash, the key is in no server's log. */
+  /** The key is in the URL fragment, so that no server logs it. */
   String link(EventMetadata event, long id) {
     return "/e/"
         + event.key()
@@ -304,7 +304,7 @@ final class WaitingListService {
     personalData.change(failures.erasure(event.workspace(), event.group(), WaitingContacts.id(id)));
   }
 
-  /** When an offer would expire if its time started now. */
+  /** Returns the expiry of an offer that starts now. */
   Instant deadline(EventMetadata event) {
     ResalePolicy.Current current = policy.of(event);
     return OfferDeadline.of(

@@ -19,16 +19,16 @@ final class OrderCashFlow {
   private OrderCashFlow() {}
 
   /**
-   * Money that came, or below 0 that went.
+   * A payment, or a refund if the amount is negative.
    *
-   * @param way as the API has it
+   * @param way the API name of the payment method
    */
   record Move(String way, long amount) {}
 
   /**
-   * The moves for each change.
+   * Returns the payments and refunds for each change.
    *
-   * @param paidBy how the order's own payment came
+   * @param paidBy the method of the order's original payment
    */
   static List<List<Move>> of(OrderView order, List<ReceiptAmounts> changes, String paidBy) {
     Deque<Move> in = new ArrayDeque<>();
@@ -47,7 +47,7 @@ final class OrderCashFlow {
     for (ReceiptAmounts change : changes) {
       moves.add(take(change.gross() > 0 ? in : out, change.gross()));
     }
-    // What was paid by mistake, and went back.
+    // Mistaken payments and their refunds.
     moves.getLast().addAll(in);
     moves.getLast().addAll(out);
     return moves;
@@ -69,7 +69,7 @@ final class OrderCashFlow {
   }
 
   /**
-   * Money goes back the way it came, unless a till has returned it.
+   * A refund has its payment's method, unless a till has made it.
    *
    * @param reference of the payment or the refund
    * @param payment the same, or the payment that the refund is of

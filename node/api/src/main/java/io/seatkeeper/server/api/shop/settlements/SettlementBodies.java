@@ -15,14 +15,13 @@ public final class SettlementBodies {
 
   private SettlementBodies() {}
 
-  /** What was sold for an evening, or within some days. */
+  /** The settlement of an event or a date range. */
   @Json
   @ResponseSchema(as = "Settlement")
   public record Books(
       @ApiDoc("One sheet per currency.") List<BooksSheet> sheets,
       @ApiDoc("For a date range: the tills that were open during it.") List<Till> tills) {}
 
-  /** An event's sales by day. */
   @Json
   @ResponseSchema
   public record DailySales(
@@ -38,7 +37,6 @@ public final class SettlementBodies {
       @ApiDoc("ISO 4217; empty for events without prices.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
-  /** All that is of one currency. */
   @Json
   @ResponseSchema(as = "SettlementSheet")
   public record BooksSheet(
@@ -62,7 +60,7 @@ public final class SettlementBodies {
           long otherDates,
       @ApiDoc("Totals by event, earliest first.") List<BooksEvening> evenings) {}
 
-  /** Tickets that are alike, or something of whole orders. */
+  /** Identical tickets, or one kind of order-level amount. */
   @Json
   @ResponseSchema(as = "SettlementRow")
   public record BooksRow(
@@ -102,12 +100,10 @@ public final class SettlementBodies {
     }
   }
 
-  /** What is of one rate. */
   @Json
   @ResponseSchema(as = "SettlementTax")
   public record BooksTax(String percent, long net, long tax, long total) {}
 
-  /** Money that came and went in one way. */
   @Json
   @ResponseSchema(as = "SettlementMoney")
   public record BooksMoney(
@@ -115,7 +111,6 @@ public final class SettlementBodies {
       long taken,
       long returned) {}
 
-  /** What is of one evening. */
   @Json
   @ResponseSchema(as = "SettlementEvening")
   public record BooksEvening(

@@ -50,7 +50,7 @@ final class SettlementEndpoints {
   private final OrganiserProfileStore profiles;
   private final PageTexts texts;
 
-  /** Each reads many orders. */
+  /** Limits concurrent settlements, because each reads many orders. */
   private final Semaphore turns = new Semaphore(2);
 
   SettlementEndpoints(
@@ -100,7 +100,7 @@ final class SettlementEndpoints {
   }
 
   /**
-   * @param days empty for an evening
+   * @param days empty for a single event
    */
   private ApiResponse workbook(Exchange exchange, Books books, String days, String fileName) {
     SettlementTexts settlementTexts =

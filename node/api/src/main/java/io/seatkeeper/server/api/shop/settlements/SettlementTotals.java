@@ -55,7 +55,7 @@ final class SettlementTotals {
 
   private record Key(String kind, String category, String ticketType, String paidBy, long price) {}
 
-  /** What one change does to one row, before it is known whether that is more or less. */
+  /** The signed effect of one change on one row. */
   private record Net(long tickets, long prices, long fees, long tax) {
     Net plus(Net other) {
       return new Net(
@@ -75,11 +75,11 @@ final class SettlementTotals {
   }
 
   /**
-   * Counts what is wanted of an order. Its money, and what is of it as a whole, belong to the first
-   * of its events.
+   * Adds the selected parts of an order. Its payments and order-level amounts belong to its first
+   * event.
    *
-   * @param times the wall times of the changes that are wanted
-   * @param events which events' tickets are
+   * @param times selects changes by wall time
+   * @param events selects tickets by event
    */
   void add(Account account, String paidBy, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
@@ -96,7 +96,9 @@ final class SettlementTotals {
     toReturn += Math.max(0, -open);
   }
 
-  /** Who only changes to another seat of the same kind has given nothing back. */
+  /**
+   * Nets the charges first, so that an exchange for an equivalent seat does not count as a return.
+   */
   private void add(Account account, ReceiptAmounts change, String paidBy, IntPredicate events) {
     Map<Key, Net> changed = new HashMap<>();
     long[] tax = change.taxOfCharges();
@@ -135,7 +137,7 @@ final class SettlementTotals {
     return new Key(kind, "", "", paidBy, 0);
   }
 
-  /** Answers what the moves come to. */
+  /** Returns their net amount. */
   private long add(List<Move> moves) {
     long sum = 0;
     for (Move move : moves) {

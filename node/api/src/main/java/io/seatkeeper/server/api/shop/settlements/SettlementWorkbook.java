@@ -24,7 +24,7 @@ final class SettlementWorkbook {
   private final XlsxTable table;
 
   /**
-   * @param zone in which the times of tills are told
+   * @param zone for the tills' opening and closing times
    */
   SettlementWorkbook(SettlementTexts texts, ZoneId zone) {
     this.texts = texts;
@@ -32,7 +32,7 @@ final class SettlementWorkbook {
   }
 
   /**
-   * @param days empty for an evening
+   * @param days empty for a single event
    */
   XlsxTable write(Books books, String house, String days) {
     String[] title = new String[COLUMNS];
@@ -175,7 +175,6 @@ final class SettlementWorkbook {
     row.end();
   }
 
-  /** Ends a row with amounts. */
   private void amounts(int digits, long... amounts) {
     for (long amount : amounts) {
       table.amount(amount, digits);

@@ -21,14 +21,14 @@ public final class CheckInBodies {
   private CheckInBodies() {}
 
   /**
-   * Which passes open an event's door, as it is kept.
+   * The generation of an event's valid scanner tokens.
    *
-   * @param series the number that they have; 0 until some were ended
+   * @param series 0 until the first revocation
    */
   @Json
   record DoorSeries(int series) {}
 
-  /** A pass for an entrance that somebody wants. */
+  /** A request for a scanner token. */
   @Json
   @ApiDoc
   public record NewDoorPass(
@@ -46,7 +46,7 @@ public final class CheckInBodies {
           @FieldLimits(least = 1, most = SaleRequests.TIME)
           @Nullable String until) {}
 
-  /** A pass. */
+  /** An issued scanner token. */
   @Json
   @ResponseSchema
   record MadeDoorPass(
@@ -59,7 +59,7 @@ public final class CheckInBodies {
       @ApiDoc("The URL as a QR code: its dark modules as an SVG path.") String picture,
       @ApiDoc("The QR code's modules per side.") int size) {}
 
-  /** A phone that opens the page. */
+  /** A scanner's request to start check-in. */
   @Json
   @ApiDoc
   public record OpenDoor(
@@ -67,7 +67,7 @@ public final class CheckInBodies {
           @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass) {}
 
-  /** What a pass opens. */
+  /** The entrance and events of a scanner token. */
   @Json
   @ResponseSchema
   record OpenedDoor(
@@ -78,7 +78,7 @@ public final class CheckInBodies {
           String ticketKey,
       List<DoorEvent> events) {}
 
-  /** An event at a door. */
+  /** An event that a scanner token covers. */
   @Json
   @ResponseSchema
   record DoorEvent(
@@ -87,7 +87,7 @@ public final class CheckInBodies {
       @ApiDoc("The number that identifies the event in its tickets' barcodes.") long number,
       @ApiDoc("The start time; absent if not set.") @Nullable String startsAt) {}
 
-  /** A phone that asks who may come in. */
+  /** A scanner's request for the check-in list. */
   @Json
   @ApiDoc
   public record AskPlaces(
@@ -102,9 +102,9 @@ public final class CheckInBodies {
           @Nullable List<String> versions) {}
 
   /**
-   * Who may come in.
+   * The check-in list.
    *
-   * @param house null when the phone has it
+   * @param house null if the scanner already has this chart version
    */
   @Json
   @ResponseSchema
@@ -192,7 +192,7 @@ public final class CheckInBodies {
       @ApiDoc("True if the ticket was transferred to another person; otherwise absent.")
           @Nullable Boolean transferred) {}
 
-  /** What people call an event's places. */
+  /** The display names of an event's places. */
   @Json
   @ResponseSchema
   record House(
@@ -209,7 +209,7 @@ public final class CheckInBodies {
       String name,
       @ApiDoc("The section's entrance; empty if the chart defines none.") String entrance) {}
 
-  /** What a phone has noted, and what it has heard of others. */
+  /** A scanner's new scans, and its position in the other scanners' scans. */
   @Json
   @ApiDoc
   public record SendScans(
@@ -230,14 +230,14 @@ public final class CheckInBodies {
           @FieldLimits(most = 1000)
           List<Heard> heard) {}
 
-  /** How many scans of a phone somebody has. */
+  /** The number of known scans of another scanner. */
   @Json
   @ApiDoc
   public record Heard(
       @ApiDoc("The other scanner.") @FieldLimits(least = PHONE, most = PHONE) String phone,
       @ApiDoc("How many of its scans are known.") @FieldLimits(most = 99_999) int count) {}
 
-  /** What a phone had not heard. */
+  /** The response to a scanner's upload. */
   @Json
   @ResponseSchema
   record Scans(
@@ -249,7 +249,6 @@ public final class CheckInBodies {
       @ApiDoc("Other scanners' scans that this scanner did not have yet.")
           List<OtherScans> others) {}
 
-  /** Scans of another phone. */
   @Json
   @ResponseSchema
   record OtherScans(
@@ -258,7 +257,7 @@ public final class CheckInBodies {
       @ApiDoc("The number of the other scanner's scans that precede these.") int from,
       List<String> scans) {}
 
-  /** How the house fills. */
+  /** An event's check-in statistics. */
   @Json
   @ResponseSchema
   record DoorFigures(
@@ -268,7 +267,6 @@ public final class CheckInBodies {
       @ApiDoc("Tickets used to enter while their holder was already inside.")
           List<TwiceIn> twice) {}
 
-  /** An entrance. */
   @Json
   @ResponseSchema
   record EntranceFigures(
@@ -279,13 +277,12 @@ public final class CheckInBodies {
       @ApiDoc("People admitted without a scan, or despite a rejection.") int byHand,
       @ApiDoc("The time of the last entry or exit.") @Nullable String lastAt) {}
 
-  /** A ticket with which somebody came in who was in already. */
+  /** A duplicate entry with one ticket. */
   @Json
   @ResponseSchema
   record TwiceIn(
       @ApiDoc("The seat or standing area.") String label, Entered first, Entered second) {}
 
-  /** When and where somebody came in. */
   @Json
   @ResponseSchema
   record Entered(

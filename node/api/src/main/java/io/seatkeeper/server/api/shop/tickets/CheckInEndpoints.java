@@ -131,7 +131,7 @@ public final class CheckInEndpoints {
         ScannerTokenExpiry.end(body.until(), times, time.instant()).truncatedTo(ChronoUnit.SECONDS);
     ScannerToken token =
         keys.make(exchange.credential(), body.events(), body.entrance().strip(), until);
-    // What follows the # stays in the browser: it is in no log.
+    // The URL fragment stays in the browser, so no server logs it.
     String link = "/door#" + token.text();
     TicketQrCode code = TicketQrCode.of(exchange.origin() + link);
     MadeDoorPass made =
@@ -250,7 +250,6 @@ public final class CheckInEndpoints {
         exchange, Json.type(Scans.class).toJsonBytes(new Scans(time.millis(), kept, others)));
   }
 
-  /** What the phone has not heard of the others. */
   private List<OtherScans> others(EventMetadata metadata, SendScans body) {
     Map<String, Integer> heard = new HashMap<>();
     for (Heard each : body.heard()) {

@@ -53,7 +53,7 @@ record CheckInList(
     List<PlacePart> parts,
     @Nullable Instant namesUntil,
     Map<PhoneScans.Ticket, PhoneScans.Ticket> moved) {
-  /** How many parts there are; an order's number ends with its part's. */
+  /** An order's part is its number modulo this. */
   static final int PARTS = 64;
 
   private static final int VERSION_BYTES = 6;
@@ -82,10 +82,10 @@ record CheckInList(
   }
 
   /**
-   * What is read under the shard's lock; the rest is made of it outside.
+   * The data that is read under the shard's lock; the list is built outside it.
    *
-   * @param changed orders that have given something back: who has which of their tickets is found
-   *     outside
+   * @param changed orders with corrections or transfers, whose holders are resolved outside the
+   *     lock
    */
   record Seen(
       int event,
@@ -155,7 +155,6 @@ record CheckInList(
       }
     }
 
-    /** The orders that the places belong to. */
     Set<String> orders() {
       return Stream.concat(
               places.stream().map(Booked::reference), changed.stream().map(OrderView::reference))
@@ -206,18 +205,18 @@ record CheckInList(
   }
 
   /**
-   * What buyers are called.
+   * The buyers' names.
    *
-   * @param until when that is to be forgotten; null for no names at all
+   * @param until when scanners must erase them; null if none are provided
    */
   record Names(Map<String, String> byOrder, @Nullable Instant until) {
     static final Names NONE = new Names(Map.of(), null);
   }
 
   /**
-   * Makes the list.
+   * Builds the list.
    *
-   * @param changed the places of orders that have given something back, by reference
+   * @param changed the places of orders with corrections or transfers, by reference
    */
   static CheckInList of(
       Seen seen,
@@ -285,7 +284,7 @@ record CheckInList(
     return new PhoneScans.Ticket(place.object(), place.ordinal(), order);
   }
 
-  /** The parts that somebody does not have who has these versions, in the order of the parts. */
+  /** Returns the parts that differ from a scanner's versions, which are in part order. */
   List<PlacePart> changedSince(List<String> versions) {
     return parts.stream()
         .filter(
@@ -294,7 +293,6 @@ record CheckInList(
         .toList();
   }
 
-  /** One part while it is made. */
   private static final class Columns {
     private final List<Long> orders = new ArrayList<>();
     private final List<Integer> objects = new ArrayList<>();

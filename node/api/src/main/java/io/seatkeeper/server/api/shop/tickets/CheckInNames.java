@@ -28,9 +28,7 @@ public final class CheckInNames {
     this.shows = shows;
   }
 
-  /**
-   * The names for some orders of an event; none while its show is far, or nobody said when it is.
-   */
+  /** Returns no names outside the days of the event, or if it has no date. */
   Names of(EventMetadata metadata, Set<String> orders) {
     ShowTimeParser show =
         ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record());

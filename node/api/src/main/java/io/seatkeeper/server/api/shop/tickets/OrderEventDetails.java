@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 public record OrderEventDetails(
     EventArchive past, EventDetailsStore shows, EventCancellationStore calledOff) {
   /**
-   * One of them.
+   * The details of one event.
    *
    * @param event its key
-   * @param revision rises with what is told of the show
-   * @param calledOff null while it takes place
+   * @param revision increases with each change to the details
+   * @param calledOff null unless it is cancelled
    */
   public record Evening(
       String event, String name, TicketShow show, long revision, @Nullable CalledOff calledOff) {}
 
-  /** Those that are still there. */
+  /** Omits events that no longer exist. */
   public List<Evening> of(EventMetadata near, Collection<Integer> events) {
     return events.stream()
         .distinct()

@@ -51,7 +51,7 @@ public final class ScanStore {
           Archiving.WITH_EVENT,
           QuotaClass.NORMAL);
 
-  /** Comes before a phone's name. */
+  /** Precedes the scanner's id in a document name. */
   private static final String PHONE = ArchiveDocuments.PART;
 
   private static final int MAX_SHEETS = 10_000;
@@ -65,11 +65,11 @@ public final class ScanStore {
   }
 
   /**
-   * Keeps more scans of a phone.
+   * Appends a scanner's scans.
    *
-   * @param from how many the phone made before these
-   * @return how many of the phone's scans are kept now, from its first
-   * @throws ProblemException when they cannot be kept
+   * @param from the number of its scans that precede these
+   * @return the number of its scans that are now stored, from its first
+   * @throws ProblemException if they cannot be stored
    */
   int append(
       String workspace, String event, String phone, String entrance, int from, List<Scan> scans)
@@ -96,7 +96,7 @@ public final class ScanStore {
     }
   }
 
-  /** Older builds cannot read a sheet that says when its scans came. */
+  /** Older builds cannot read a chunk that records the revisions of its scans. */
   private ScanChunk toGoOn(StoredDocument document) {
     ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
     return VersionedFeature.DATING_SCANS.isIn(catalogue.read(ShardView::behaviourVersion))
@@ -105,10 +105,10 @@ public final class ScanStore {
   }
 
   /**
-   * A scan as it was stored.
+   * A stored scan.
    *
-   * @param number counts the phone's scans from 0
-   * @param revision of the paper that first had it
+   * @param number counts the scanner's scans from 0
+   * @param revision of the document that first contained it
    */
   public record Stored(
       String event, String phone, String entrance, int number, long revision, Scan scan) {}
@@ -135,7 +135,7 @@ public final class ScanStore {
         .toList();
   }
 
-  /** The revision that first had something of a document: its own, unless it has older scans. */
+  /** Returns the revision of a document's oldest content: its own, unless it has older scans. */
   public static long firstRevision(StoredDocument document) {
     if (!KIND.matches(document.name())) {
       return document.revision();
@@ -148,7 +148,7 @@ public final class ScanStore {
     }
   }
 
-  /** Whoever has a pass could else fill what all papers may have. */
+  /** Otherwise the holder of a scanner token could exhaust the quota of all documents. */
   private void requireRoom(String workspace, String event) {
     String folder = folder(event);
     if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MAX_SHEETS) {
@@ -167,27 +167,27 @@ public final class ScanStore {
           catalogue,
           Request.unkeyed(new StorePaper(workspace, name, revision, Bytes.copyOf(chunk.write()))));
     } catch (ProblemException refused) {
-      // The phone has asked another node, too: what that one has kept is looked at again.
+      // The scanner has also uploaded to another node; the caller reads the document again.
       if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
         throw refused;
       }
     }
   }
 
-  /** The scans of an event's phones, by phone. */
+  /** Returns an event's scans by scanner. */
   public List<PhoneScans> of(String workspace, String event) {
     return after(workspace, event, Map.of());
   }
 
-  /** The same of a deleted event that can be brought back. */
+  /** Returns the scans of a deleted event that can still be restored. */
   public List<PhoneScans> ofDeleted(String workspace, int event) {
     return in(workspace, DocumentStore.nameAfterDeletion(KIND, event) + PHONE, Map.of());
   }
 
   /**
-   * The scans that somebody has not heard; only those are read.
+   * Reads only the scans that the caller does not have.
    *
-   * @param heard how many are known of each phone
+   * @param heard the number of known scans, by scanner
    */
   List<PhoneScans> after(String workspace, String event, Map<String, Integer> heard) {
     return in(workspace, folder(event), heard);
@@ -212,12 +212,12 @@ public final class ScanStore {
     return List.copyOf(phones.values());
   }
 
-  /** Events have no capital letters in their keys: none begins as another one's papers do. */
+  /** Event keys have no capital letters, so no other event's documents have this prefix. */
   private static String folder(String event) {
     return KIND.prefix() + event + PHONE;
   }
 
-  /** The tickets of an event that any phone has scanned, without the scans that were undone. */
+  /** Returns the tickets that any scanner has scanned, ignoring scans that were undone. */
   public Set<PhoneScans.Ticket> scanned(String workspace, String event) {
     return of(workspace, event).stream()
         .flatMap(phone -> phone.standing().stream())

@@ -70,7 +70,7 @@ public final class ScannerKeys {
   private final DocumentStore<StaffGrants> staff;
   private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
 
-  /** When the latest tokens were issued, by a hash. A restore keeps this document's last state. */
+  /** The issue times of the latest tokens, by hash. A restore keeps this document's last state. */
   @Json
   record IssuedTokens(List<Issued> tokens) {}
 
@@ -101,7 +101,7 @@ public final class ScannerKeys {
     this.series = stores.of(SERIES);
   }
 
-  /** A new pass, which ends with the key that asks for it. */
+  /** Issues a token that is revoked together with the requesting key. */
   ScannerToken make(Credential asking, List<String> events, String entrance, Instant until)
       throws InterruptedException {
     String workspace = asking.workspace();
@@ -144,13 +144,13 @@ public final class ScannerKeys {
         .findFirst();
   }
 
-  /** Of its bytes, because base 64 has several spellings for them. */
+  /** Hashes the decoded bytes, because Base64 has several spellings for them. */
   private static String hashOf(ScannerToken token) {
     return WorkspaceKeys.hash(HexFormat.of().formatHex(Base64.getUrlDecoder().decode(token.text())))
         .substring(0, 16);
   }
 
-  /** Ends all passes that open an event's door. */
+  /** Revokes all tokens that cover an event. */
   void endAll(EventMetadata event) throws InterruptedException {
     String workspace = event.workspace();
     DoorSeries next = new DoorSeries(series(workspace, event.key()) + 1);
@@ -176,17 +176,17 @@ public final class ScannerKeys {
   }
 
   /**
-   * The pass behind a text.
+   * Parses and verifies a token.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it was not made here, or has ended
+   * @throws io.seatkeeper.server.problem.ProblemException if it is invalid, expired or revoked
    */
   ScannerToken verified(String text) {
     return verified(text, Duration.ZERO);
   }
 
   /**
-   * The same, where a pass is good for a while after its end: a phone that found no network that
-   * night still has something to tell.
+   * Verifies a token with a grace period after its expiry, so that a scanner that was offline can
+   * still upload its scans.
    */
   ScannerToken verified(String text, Duration afterEnd) {
     ScannerToken token = ScannerTokenSigner.claimed(text);
@@ -204,7 +204,6 @@ public final class ScannerKeys {
     return token;
   }
 
-  /** What signs a workspace's tickets. */
   SigningKey ticketKey(String workspace) {
     return keys(workspace).tickets;
   }

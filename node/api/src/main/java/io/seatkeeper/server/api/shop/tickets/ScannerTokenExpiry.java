@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes when a scanner token expires. */
 public final class ScannerTokenExpiry {
-  /** Long enough for shows that end late, and over by the next morning. */
+  /** Long enough for events that end late, and over by the next morning. */
   private static final Duration AFTER_BEGIN = Duration.ofHours(10);
 
   private static final Duration AFTER_END = Duration.ofHours(4);
@@ -22,10 +22,10 @@ public final class ScannerTokenExpiry {
   private ScannerTokenExpiry() {}
 
   /**
-   * The end of a pass.
+   * Returns a token's expiry.
    *
-   * @param wanted null for some hours after the last show, or a day where nobody said when it is
-   * @throws io.seatkeeper.server.problem.ProblemException when it is past, or too far ahead
+   * @param wanted null for some hours after the last event, or one day if no event has a date
+   * @throws io.seatkeeper.server.problem.ProblemException if it is past, or too far ahead
    */
   static Instant end(@Nullable String wanted, List<ShowTimeParser> shows, Instant now) {
     if (wanted == null) {
@@ -45,7 +45,7 @@ public final class ScannerTokenExpiry {
     return until;
   }
 
-  /** When nobody is at the doors of a show any more; null when nobody said when it is. */
+  /** Returns the end of an event's check-in; null if it has no date. */
   public static @Nullable Instant over(ShowTimeParser show) {
     return Stream.of(after(show.starts(), AFTER_BEGIN), after(show.ends(), AFTER_END))
         .filter(Objects::nonNull)

@@ -37,9 +37,6 @@ public final class TicketEndpoints {
   private final ShardRouter shards;
   private final PageTexts texts;
 
-  /**
-   * @param texts what is printed on tickets besides names
-   */
   public TicketEndpoints(TicketService service, ShardRouter shards, PageTexts texts) {
     this.service = service;
     this.shards = shards;

@@ -36,7 +36,7 @@ record TicketEventDetails(
         SaleBodies.timeZone(event.sale().schedule()));
   }
 
-  /** What people call an object, and how they get there. */
+  /** An object's display names and entrance. */
   record Named(
       String label, String kind, String entrance, String section, String row, String seat) {}
 
@@ -69,17 +69,14 @@ record TicketEventDetails(
     return place == TicketCode.NO_TICKET_TYPE ? type : prices.ticketTypes().get(place).name();
   }
 
-  /** The place of a ticket type in the event's list, as codes have it. */
+  /** Returns a ticket type's index in the event's list, as barcodes encode it. */
   int ticketType(String type) {
     List<String> types = prices.ticketTypes().stream().map(TicketType::key).toList();
     int place = types.indexOf(type);
     return place < 0 || place > TicketCode.NO_TICKET_TYPE ? TicketCode.NO_TICKET_TYPE : place;
   }
 
-  /**
-   * What is told of the show. Its own time zone goes before that of the sale, and the place's name
-   * before that of the drawing.
-   */
+  /** The details' time zone overrides the sale's, and their venue name overrides the chart's. */
   TicketShow show(Show told) {
     Place place = told.place();
     String zone = text(told.timeZone());

@@ -41,7 +41,8 @@ public final class TicketHolders {
   }
 
   /**
-   * The same for tickets and check-in, which work without names while personal data is unavailable.
+   * Omits recipients while personal data is unavailable, because tickets and check-in work without
+   * names.
    */
   List<HeldTicket> asKnown(Shard home, OrderView order) {
     return of(home, order, people.isOpen() ? recipients(order) : List.of());

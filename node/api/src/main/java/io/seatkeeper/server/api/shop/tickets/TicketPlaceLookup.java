@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * changed, previous places come from the audit log. Not for event loops.
  */
 public final class TicketPlaceLookup {
-  /** So many orders are remembered: the doors ask for the same ones every few seconds. */
+  /** The cache size in orders. Scanners request the same ones every few seconds. */
   private static final int MAX_KNOWN = 20_000;
 
   private final EventArchive archive;
@@ -36,7 +36,7 @@ public final class TicketPlaceLookup {
         new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED, OrderState.CONFIRMED);
   }
 
-  /** An order as it was after its last change. */
+  /** The cache key of an order, which changes with each correction and transfer. */
   private record Version(
       String group, String reference, long openedWallMillis, int corrections, int transfers) {
     static Version of(OrderView order) {
@@ -49,11 +49,6 @@ public final class TicketPlaceLookup {
     }
   }
 
-  /**
-   * The places of an order.
-   *
-   * @param home where it is
-   */
   public TicketPlaces of(Shard home, OrderView order) {
     if (!isChanged(order)) {
       return TicketPlaces.of(order.lines());
@@ -62,7 +57,7 @@ public final class TicketPlaceLookup {
     return before == null ? keep(home, order, trail.of(order)) : before;
   }
 
-  /** The places of many orders that were changed, by reference: their trail is read once. */
+  /** Returns the places of many changed orders by reference, reading each audit log once. */
   public Map<String, TicketPlaces> of(Shard home, List<OrderView> changed) {
     Map<String, TicketPlaces> places = new HashMap<>();
     List<OrderView> unknown = new ArrayList<>();

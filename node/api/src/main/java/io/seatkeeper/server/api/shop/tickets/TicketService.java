@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Generates the tickets of orders on demand. Not for event loops. */
 public final class TicketService {
-  /** So many are made for one request at most: each is signed. */
+  /** The maximum number of tickets per request, because each must be signed. */
   static final int MOST = 500;
 
   private final TimeSource time;
@@ -89,7 +89,6 @@ public final class TicketService {
     this.holders = holders;
   }
 
-  /** Whether there are tickets. */
   private enum State {
     VALID,
     UNPAID,
@@ -97,7 +96,7 @@ public final class TicketService {
   }
 
   /**
-   * What was booked under a reference.
+   * The places booked under a reference.
    *
    * @param order null for places that were booked without an order
    * @param held the same places with their holders; none without an order
@@ -122,12 +121,10 @@ public final class TicketService {
     }
   }
 
-  /** The signer of a workspace's hold tokens. */
   public static HoldTokenSigner signerOf(Shard shard, String workspace) {
     return new HoldTokenSigner(workspace, shard.read(view -> secret(view, workspace)));
   }
 
-  /** The key that signs the tickets of a workspace that a shard knows. */
   SigningKey keyOf(Shard shard, String workspace) {
     return keys.computeIfAbsent(workspace, name -> SigningKey.ofTickets(signerOf(shard, name)));
   }
@@ -172,11 +169,11 @@ public final class TicketService {
   }
 
   /**
-   * The tickets of a booking.
+   * Builds the response for a booking.
    *
-   * @param name the only one that is asked for; null for all
-   * @param after how many to leave out
-   * @param paths whether tickets have their QR codes as SVG paths
+   * @param name the requested ticket; null for all
+   * @param after the number of tickets to skip
+   * @param paths whether to include QR codes as SVG paths
    */
   private Tickets document(
       Booking booking,
@@ -222,7 +219,6 @@ public final class TicketService {
         resold == 0 ? null : resold);
   }
 
-  /** Whose an event's tickets are. */
   public Letterhead letterhead(EventMetadata event) {
     return profiles.letterhead(event.workspace());
   }
@@ -243,7 +239,7 @@ public final class TicketService {
         orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event")));
   }
 
-  /** Orders that were opened here have references of one form; others keep their own. */
+  /** Normalises the reference of an order; that of a direct booking stays as typed. */
   private static String reference(EventMetadata event, String typed) {
     String folded = OrderKeys.reference(typed);
     return event.shard().read(view -> view.order(event.number(), folded) != null) ? folded : typed;
@@ -258,7 +254,7 @@ public final class TicketService {
               ? State.VALID
               : TicketEligibility.isAwaited(order) ? State.UNPAID : State.CANCELLED;
       if (EventDirectory.isDeleted(found.event())) {
-        // Whoever has its key now opens the doors to others.
+        // Another event may have its key by now.
         state = State.CANCELLED;
       }
       List<HeldTicket> held = holders.asKnown(found.event().shard(), order);
@@ -287,14 +283,12 @@ public final class TicketService {
     return Optional.ofNullable(archive.living(near.shard(), event, TicketEventDetails::of));
   }
 
-  /** The error for a ticket that an order does not have. */
   public static ProblemException unknown(String name) {
     return Problem.of(ProblemCode.TICKET_UNKNOWN, "There is no ticket " + name + " in this order.")
         .about("ticket")
         .thrown();
   }
 
-  /** Makes the tickets of one booking. */
   private final class Maker {
     private final Booking booking;
     private final String origin;
@@ -318,9 +312,9 @@ public final class TicketService {
     }
 
     /**
-     * The tickets there are; for one that is named and is not there any more, what it was.
+     * Returns the valid tickets. A requested ticket that is no longer valid is returned as void.
      *
-     * @param after how many to leave out
+     * @param after the number of tickets to skip
      */
     List<Ticket> tickets(@Nullable String name, int after) {
       List<Ticket> tickets = new ArrayList<>();
