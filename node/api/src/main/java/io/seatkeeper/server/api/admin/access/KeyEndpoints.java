@@ -121,9 +121,8 @@ public final class KeyEndpoints {
   }
 
   /**
-   * The key is made of the request's identity: asked again, the same one is told again. Once the
-   * log has forgotten the request, that would bring back a key that was revoked since: then the
-   * next one is made.
+   * Derives the key from the request's identity, so that a retry returns the same key. Skips
+   * revoked keys, which a retry would otherwise restore once the log has evicted the request.
    */
   private ApiResponse add(Exchange exchange) throws InterruptedException {
     KeyRequests.NewKey wanted = exchange.body(KeyRequests.NewKey.class);
@@ -198,12 +197,12 @@ public final class KeyEndpoints {
     try {
       change(Request.unkeyed(paper));
     } catch (ProblemException e) {
-      // Clusters whose behaviour version is old have no papers. The key must end all the same.
+      // Old behaviour versions have no documents. The key must be revoked regardless.
       LOG.warn("Could not record the revocation of key {}; revoking it anyway", key.name(), e);
     }
   }
 
-  /** This node knows the change before it answers; the others hear of it soon. */
+  /** This node's key cache is current on return; other nodes follow shortly. */
   private Reply change(Request request) throws InterruptedException {
     Reply reply = dispatcher.submit(shards.catalogue(), request);
     keys.refresh();

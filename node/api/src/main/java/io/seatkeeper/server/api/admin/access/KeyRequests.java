@@ -9,12 +9,6 @@ import org.jspecify.annotations.Nullable;
 public final class KeyRequests {
   private KeyRequests() {}
 
-  /**
-   * A key to add.
-   *
-   * @param kind {@code secret}, as it is when left out, or {@code public}
-   * @param role what a secret key is for: everything when left out
-   */
   @Json
   @ApiDoc
   public record NewKey(

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 public final class KeyResponses {
   private KeyResponses() {}
 
-  /** Who is logged in to the box office; {@code csrf} is empty for who shows a key instead. */
   @Json
   @ResponseSchema
   public record LoggedIn(
@@ -26,7 +25,6 @@ public final class KeyResponses {
       @ApiDoc("True for a test workspace whose events have gone live; otherwise absent.")
           @Nullable Boolean goneLive) {}
 
-  /** A key that opens the workspace. */
   @Json
   @ResponseSchema
   public record AccessKey(
@@ -40,12 +38,10 @@ public final class KeyResponses {
       @ApiDoc("The role of a secret key: owner, box-office, door or reader.")
           @Nullable String role) {}
 
-  /** All keys of a workspace. */
   @Json
   @ResponseSchema
   public record AccessKeys(@ApiDoc("The keys, in order of creation.") List<AccessKey> items) {}
 
-  /** A key that was added: the only answer with its text. */
   @Json
   @ResponseSchema
   public record NewAccessKey(

@@ -65,9 +65,9 @@ public final class SessionEndpoints {
   private final SecureRandom random = new SecureRandom();
 
   /**
-   * Endpoints that know these keys, and note in the catalogue which sessions were ended.
+   * Creates the endpoints.
    *
-   * @param proxies whose word is taken for the address behind them
+   * @param catalogue stores the revoked sessions
    */
   public SessionEndpoints(
       Shard catalogue,
@@ -84,7 +84,6 @@ public final class SessionEndpoints {
     this.proxies = proxies;
   }
 
-  /** The three routes. */
   public List<Route> routes() {
     return List.of(
         Route.postUnkeyed(PATH, WORKSPACE, OPEN)
@@ -155,7 +154,7 @@ public final class SessionEndpoints {
     return credential;
   }
 
-  /** An address; whoever has one IPv6 address has all that begin with the same 64 bits. */
+  /** The rate limit key: an IPv4 address, or the /64 prefix of an IPv6 address. */
   private String caller(HttpServerRequest request) {
     InetAddress address = proxies.client(request);
     byte[] bytes = address == null ? new byte[0] : address.getAddress();
@@ -189,7 +188,7 @@ public final class SessionEndpoints {
     return ApiResponse.empty(204).with(SET_COOKIE, SessionCookie.forget(exchange.request()));
   }
 
-  /** Whoever has copied the cookie cannot use it after this, at any node. */
+  /** Invalidates all copies of the session's cookie, on every node. */
   private void endCopies(Session session) throws InterruptedException {
     String workspace = session.credential().workspace();
     boolean done = false;
@@ -203,7 +202,7 @@ public final class SessionEndpoints {
         dispatcher.submit(catalogue, Request.unkeyed(store));
         done = true;
       } catch (ProblemException refused) {
-        // Somebody else has logged out at the same moment; then once more.
+        // Retry after a concurrent logout.
         done = !refused.problem().is(Rejection.PAPER_CHANGED);
         if (done) {
           LOG.warn(

@@ -95,7 +95,7 @@ final class SqliteDownload implements Download {
   }
 
   /**
-   * Waits a moment for the file, so that most failures can still be answered as errors.
+   * Waits briefly for the file, so that most failures can still get an error response.
    *
    * @throws ProblemException if the file cannot be written
    */

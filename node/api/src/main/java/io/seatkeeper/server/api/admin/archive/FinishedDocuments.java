@@ -43,7 +43,7 @@ final class FinishedDocuments {
         .toList();
   }
 
-  /** The commands that archive them. */
+  /** Returns the commands that archive the finished documents. */
   List<Drop> find(ArchiveDelays delays, Instant now) {
     List<Drop> due = new ArrayList<>();
     for (String prefix : immediate) {

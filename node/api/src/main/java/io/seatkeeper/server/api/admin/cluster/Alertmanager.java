@@ -51,14 +51,14 @@ final class Alertmanager implements AutoCloseable {
   private @Nullable Long askedNanos;
 
   /**
-   * @param address where it is; null where none is configured
+   * @param address null if none is configured
    */
   Alertmanager(@Nullable URI address, TimeSource time) {
     this.time = time;
     this.address = address;
   }
 
-  /** What fires, as it was heard last. */
+  /** Returns the firing alerts from the last successful fetch. */
   synchronized Alerts alerts() {
     URI source = address;
     if (source == null) {
@@ -140,7 +140,7 @@ final class Alertmanager implements AutoCloseable {
             .toList());
   }
 
-  /** Pages link to nothing but web pages, whoever wrote the rule. */
+  /** Alert rules are untrusted, so only web URLs become links. */
   private static boolean isLink(String text) {
     return text.startsWith("https://") || text.startsWith("http://");
   }

@@ -39,7 +39,7 @@ public final class BackupEndpoints {
   private final Supplier<@Nullable ContinuousBackup> follows;
 
   /**
-   * @param follows what copies the node's logs; null while nothing does
+   * @param follows supplies null while no continuous backup is running
    */
   public BackupEndpoints(Node node, Supplier<@Nullable ContinuousBackup> follows) {
     this.node = node;

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 public final class BackupResponses {
   private BackupResponses() {}
 
-  /** Where a backup of the node's directory is. */
   @Json
   @ApiDoc
   public record BackupStep(
@@ -19,7 +18,6 @@ public final class BackupResponses {
                   + " complete, so record the time.")
           boolean whole) {}
 
-  /** Whose logs a backup has, and what it copies; {@code last} is left out for never. */
   @Json
   @ResponseSchema
   public record BackupState(
@@ -34,16 +32,11 @@ public final class BackupResponses {
               format = "date-time")
           @Nullable String last) {}
 
-  /** The snapshot of a log, by its file's name. */
   @Json
   @ResponseSchema
   public record LogSnapshot(
       @ApiDoc("The log.") String log, @ApiDoc("The snapshot's file name.") String file) {}
 
-  /**
-   * How a node copies its logs; without {@code folder} it does not, without {@code copiedUntil}
-   * nothing is copied yet.
-   */
   @Json
   @ResponseSchema
   public record BackupStatus(

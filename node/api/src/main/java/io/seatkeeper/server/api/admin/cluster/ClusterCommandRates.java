@@ -28,8 +28,8 @@ final class ClusterCommandRates {
   private final @Nullable ClusterAdminClient clusterAdminClient;
 
   /**
-   * @param name this node's
-   * @param clusterAdminClient what this node knows of the others; null where it is alone for good
+   * @param name this node's name
+   * @param clusterAdminClient null on a standalone node
    */
   ClusterCommandRates(
       CommandRates rates, String name, @Nullable ClusterAdminClient clusterAdminClient) {
@@ -54,7 +54,7 @@ final class ClusterCommandRates {
     return SERIES.toJsonBytes(own(Math.clamp(seconds, 1, CommandRates.SECONDS)));
   }
 
-  /** The last whole seconds of all who answer. */
+  /** Returns the last complete seconds, merged over all nodes that respond. */
   CommandSeries of(int seconds) {
     CommandSeries all = own(seconds);
     ClusterAdminClient others = clusterAdminClient;
@@ -67,7 +67,7 @@ final class ClusterCommandRates {
     return all;
   }
 
-  /** What a node told; null for a build that words it otherwise. */
+  /** Returns null for an incompatible format from another build. */
   private static @Nullable CommandSeries read(byte[] report) {
     try {
       return SERIES.fromJson(report);

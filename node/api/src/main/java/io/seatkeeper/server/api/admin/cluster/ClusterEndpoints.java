@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /** Endpoints of the operator page: cluster status, alerts, leadership transfer and drain. */
 public final class ClusterEndpoints implements AutoCloseable {
-  /** What a node reports that is asked for all that it knows of its cluster. */
+  /** The report subject for a node's full view of the cluster. */
   public static final String WHOLE = "cluster";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEndpoints.class);
@@ -54,10 +54,10 @@ public final class ClusterEndpoints implements AutoCloseable {
   private final Alertmanager alertmanager;
 
   /**
-   * The routes of a node.
+   * Creates the endpoints.
    *
-   * @param alertmanager where one is; null for nowhere
-   * @param aloneDrains whether a node that is alone for good calls itself not ready
+   * @param alertmanager null if none is configured
+   * @param aloneDrains whether a standalone node reports itself as not ready
    */
   public ClusterEndpoints(
       NodeReporter reporter,
@@ -97,7 +97,6 @@ public final class ClusterEndpoints implements AutoCloseable {
     };
   }
 
-  /** The routes; all ask for the secret key. */
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/cluster", CLUSTER, SECRET)
@@ -198,7 +197,7 @@ public final class ClusterEndpoints implements AutoCloseable {
     }
   }
 
-  /** What was done is heard of within a moment; who asks is to see it. */
+  /** Waits briefly for a change to show in the peers' status, so that the response includes it. */
   private void await(Predicate<List<Seen>> done) throws InterruptedException {
     long deadlineNanos = time.nanos() + SEEN_NANOS;
     ClusterAdminClient sees = Objects.requireNonNull(clusterAdminClient);

@@ -39,7 +39,7 @@ final class ClusterHealthChecks {
     this.known = List.copyOf(known);
   }
 
-  /** What was found, the worst first. */
+  /** Returns the failed checks, the most severe first. */
   List<Check> all(FaultTolerance tolerance) {
     shards.forEach(this::checkShard);
     atRisk().forEach(this::addAtRisk);
@@ -94,7 +94,7 @@ final class ClusterHealthChecks {
     }
   }
 
-  /** The shards that the next loss stops, by the voters that they miss: mostly one for all. */
+  /** The shards that one more failure would stop, grouped by their missing voters. */
   private Map<String, List<String>> atRisk() {
     Map<String, List<String>> atRisk = new LinkedHashMap<>();
     for (ClusterShard shard : shards) {
@@ -172,7 +172,7 @@ final class ClusterHealthChecks {
     }
   }
 
-  /** The events that have stopped themselves, with their shards, as anybody says. */
+  /** Maps each event that any live node reports as fenced to its shard. */
   private Map<String, String> fenced() {
     Map<String, String> fenced = new LinkedHashMap<>();
     for (Known each : known) {

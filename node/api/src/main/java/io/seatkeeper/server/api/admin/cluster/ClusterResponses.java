@@ -13,7 +13,6 @@ public final class ClusterResponses {
 
   private ClusterResponses() {}
 
-  /** The cluster as one node sees it; {@code alone} where that is no member of one. */
   @Json
   @ResponseSchema
   public record Cluster(
@@ -26,7 +25,6 @@ public final class ClusterResponses {
       @ApiDoc("The placement of voters and leaders; absent on a standalone node.")
           @Nullable ClusterPlacement placement) {}
 
-  /** The failures that a cluster survives, and the operator's wishes for its leaders. */
   @Json
   @ResponseSchema
   public record ClusterPlacement(
@@ -37,16 +35,12 @@ public final class ClusterResponses {
       @ApiDoc("The shards that prefer a region for their leader.")
           List<PreferredRegion> preferredRegions) {}
 
-  /** The region in which a shard should be led. */
   @Json
   @ResponseSchema
   public record PreferredRegion(
       @ApiDoc("The shard.") String shard, @ApiDoc("The region.") String region) {}
 
-  /**
-   * A node; what only the node itself can say is left out until it has been heard. Where it is not
-   * ready, {@code reason} says why.
-   */
+  /** A node. Self-reported fields are absent until it has responded. */
   @Json
   @ResponseSchema
   public record ClusterNode(
@@ -74,7 +68,6 @@ public final class ClusterResponses {
       @ApiDoc("Why it is not ready, as a sentence; absent while it is ready.")
           @Nullable String reason) {}
 
-  /** Another node's wall clock as a node measured it: how far ahead, and how wrong that may be. */
   @Json
   @ResponseSchema(as = "ClockOffset")
   public record Clock(
@@ -82,10 +75,6 @@ public final class ClusterResponses {
       @ApiDoc("How far its wall clock is ahead.") long offsetMillis,
       @ApiDoc("The margin of error, in either direction.") long errorMillis) {}
 
-  /**
-   * A shard with its copies; {@code leader} is left out while nobody leads. {@code lossesLeft} is
-   * how many more voters can be lost before nobody can sell.
-   */
   @Json
   @ResponseSchema
   public record ClusterShard(
@@ -98,10 +87,6 @@ public final class ClusterResponses {
                   + " standalone node.")
           List<ClusterMember> members) {}
 
-  /**
-   * A member of a shard's log, as its leader has it; {@code node} is its address while nobody has
-   * heard its name.
-   */
   @Json
   @ResponseSchema
   public record ClusterMember(
@@ -110,7 +95,6 @@ public final class ClusterResponses {
       @ApiDoc("Whether it is a voter. Non-voters only replicate.") boolean votes,
       @ApiDoc("Whether it was heard from in the last three seconds.") boolean heard) {}
 
-  /** A shard's copy on a node; {@code heard} is false where this is what was heard last. */
   @Json
   @ResponseSchema
   public record ClusterReplica(
@@ -138,7 +122,6 @@ public final class ClusterResponses {
           @Nullable Integer entriesInFlight,
       @ApiDoc("Events that are fenced and have stopped selling.") @Nullable Integer fencedEvents) {}
 
-  /** Something an operator should see to. */
   @Json
   @ResponseSchema
   public record Check(
@@ -151,7 +134,6 @@ public final class ClusterResponses {
       @ApiDoc("The shard, node or event.") String subject,
       @ApiDoc("A one-sentence description of the problem.") String summary) {}
 
-  /** What the cluster did, interval by interval, the oldest first. */
   @Json
   @ResponseSchema
   public record CommandSeries(
@@ -166,7 +148,6 @@ public final class ClusterResponses {
           List<Integer> medianMicros,
       @ApiDoc("The 99th percentile of that latency.") List<Integer> slowMicros) {}
 
-  /** What Alertmanager said; without {@code source} none is configured. */
   @Json
   @ResponseSchema
   public record Alerts(
@@ -178,7 +159,6 @@ public final class ClusterResponses {
       @ApiDoc("The number of firing alerts that are not listed.") int more,
       @ApiDoc("The firing alerts, most severe first.") List<Alert> alerts) {}
 
-  /** An alert that fires. */
   @Json
   @ResponseSchema(as = "FiringAlert")
   public record Alert(
@@ -190,26 +170,22 @@ public final class ClusterResponses {
       @ApiDoc("Its runbook_url annotation, if that is a web URL.") @Nullable String runbook,
       @ApiDoc("Its other labels, as name=value.") List<String> labels) {}
 
-  /** To whom a leadership is to go. */
   @Json
   @ApiDoc
   public record Transfer(
       @ApiDoc("The node's name.") @FieldLimits(least = 1, most = NAME) String to) {}
 
-  /** Who leads a shard now; left out while nobody is known to. */
   @Json
   @ResponseSchema
   public record Transferred(
       @ApiDoc("The shard.") String shard,
       @ApiDoc("The current leader; absent while none is known.") @Nullable String leader) {}
 
-  /** Whether a node is to hand its work over. */
   @Json
   @ApiDoc
   public record Drain(
       @ApiDoc("true drains the node; false makes it accept work again.") boolean draining) {}
 
-  /** How a node stands to that, and what it leads still. */
   @Json
   @ResponseSchema
   public record Drained(

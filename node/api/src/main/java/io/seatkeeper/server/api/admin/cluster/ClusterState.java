@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterState {
   static final String SUBJECT = "state";
 
-  /** The name of a node that is alone for good, which has none. */
+  /** The placeholder name of a standalone node. */
   static final String ALONE = "node";
 
   private static final long DEADLINE_MILLIS = 800;
@@ -51,7 +51,7 @@ final class ClusterState {
   private long lastNanos;
 
   /**
-   * @param clusterAdminClient what this node knows of the others; null where it is alone for good
+   * @param clusterAdminClient null on a standalone node
    */
   ClusterState(
       NodeReporter reporter, @Nullable ClusterAdminClient clusterAdminClient, TimeSource time) {
@@ -60,10 +60,10 @@ final class ClusterState {
     this.clusterAdminClient = clusterAdminClient;
   }
 
-  /** A node with what it said, or what is left of that. */
+  /** A node and its last reported replicas. */
   record Known(ClusterNode node, List<ReplicaReport> replicas) {}
 
-  /** How all is now. Waits a moment for who does not answer; many who look see the same. */
+  /** Waits briefly for unresponsive nodes. The result is cached, so concurrent callers share it. */
   synchronized Cluster now() {
     long nowNanos = time.nanos();
     Cluster known = last;
@@ -128,7 +128,7 @@ final class ClusterState {
               try {
                 reports.put(node, REPORT.fromJson(report));
               } catch (JsonException | IllegalStateException e) {
-                // Of a build that words it otherwise: what it says in its hello is shown.
+                // An incompatible format from another build: show its peer status instead.
                 reports.remove(node);
               }
             });
@@ -191,14 +191,14 @@ final class ClusterState {
         seen.answers() ? told.reason() : null);
   }
 
-  /** A member that has not answered since this process was started: only its address is known. */
+  /** A member that has not responded since this process started. Only its address is known. */
   private static ClusterNode unheard(PeerStatus.Peer member) {
     long silentMillis = ManagementFactory.getRuntimeMXBean().getUptime();
     Seen seen = new Seen(lone(), false, false, silentMillis);
     return node(member, member.address(), "", seen, null);
   }
 
-  /** What a node of a build without reports says of its logs. */
+  /** The fallback for builds that send no reports. */
   private static ReplicaReport replica(PeerStatus.Log log) {
     return new ReplicaReport(
         log.group(),

@@ -26,17 +26,16 @@ public record NodeReport(
     @Nullable Integer watchers,
     @Nullable List<ReplicaReport> replicas,
     @Nullable String reason) {
-  /** What a node says that makes no reports. */
+  /** The placeholder for a node that sends no reports. */
   static final NodeReport NOTHING =
       new NodeReport(null, null, null, null, null, null, null, null, null, null, null);
 
   /**
-   * How a shard is on the node.
+   * The status of a shard's replica on the node.
    *
    * @param leader the leader's id as the node knows it; empty for none
-   * @param behaviour the one that the log was switched to
-   * @param fencedEvents how many events have stopped themselves
-   * @param fenced the first few of them
+   * @param behaviour the log's active behaviour version
+   * @param fenced the keys of the first few fenced events
    */
   @Json
   public record ReplicaReport(
@@ -59,7 +58,6 @@ public record NodeReport(
       @Nullable Integer fencedEvents,
       @Nullable List<String> fenced) {}
 
-  /** The replicas that were named; none where that is missing. */
   List<ReplicaReport> all() {
     return replicas == null ? List.of() : replicas;
   }

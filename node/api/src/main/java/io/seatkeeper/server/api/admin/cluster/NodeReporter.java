@@ -32,7 +32,6 @@ public record NodeReporter(
   private static final int MAX_FENCED_NAMED = 5;
   private static final String UNPACKAGED = "not packaged";
 
-  /** What an event's fence says of a shard. */
   private record Fenced(int behaviour, int count, List<String> first) {}
 
   NodeReport report() {

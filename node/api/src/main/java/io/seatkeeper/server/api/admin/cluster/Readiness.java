@@ -21,14 +21,12 @@ public record Readiness(boolean serving, String reason) {
   private static final String FOLLOWER = "follower";
 
   /**
-   * How a log is here.
+   * The local status of a log.
    *
-   * @param takesRequests whether this node takes requests for it
-   * @param led whether somebody leads it, as far as this node hears
+   * @param led whether it has a leader, as far as this node knows
    */
   record Log(String shard, boolean takesRequests, boolean led) {}
 
-  /** How this node is. */
   public static Readiness of(Node node, boolean draining) {
     if (node.stop().isPresent()) {
       return unfit("The node is shutting down: " + node.stop().get().reason().word() + ".");
@@ -54,9 +52,9 @@ public record Readiness(boolean serving, String reason) {
   }
 
   /**
-   * A log that nobody leads keeps no node from selling what is in the others. One that somebody
-   * leads does, while this node lacks a part of it or does not reach the leader: others do better.
-   * A node that waits for a vote sells, too, but its cluster can spare no other one.
+   * A leaderless log does not stop a node from serving the others. A log with a leader does, if
+   * this node lags or cannot reach that leader, because other nodes serve it better. A node that is
+   * waiting to become a voter serves but is not ready: its cluster cannot lose another node.
    */
   static Readiness of(List<Log> logs, List<QuorumStatus> votes) {
     Optional<Log> lacking =
@@ -86,8 +84,8 @@ public record Readiness(boolean serving, String reason) {
   }
 
   /**
-   * Whether another node leads a log, or follows somebody else who does. Who misses its leader is a
-   * candidate, and does not count.
+   * Whether a peer leads the log, or follows a leader other than this node. A peer that has lost
+   * its leader is a candidate, and does not count.
    */
   private static boolean isLed(Node node, String shard) {
     String self = node.identity().node().toString();
@@ -103,7 +101,7 @@ public record Readiness(boolean serving, String reason) {
     return log.role().equals(FOLLOWER) && !log.leader().isEmpty() && !log.leader().equals(self);
   }
 
-  /** Whether others can be stopped, as far as it is up to this node. */
+  /** Whether this node's state allows another node to be stopped. */
   public boolean ready() {
     return reason.isEmpty();
   }

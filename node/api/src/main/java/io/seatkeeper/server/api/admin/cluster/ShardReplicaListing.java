@@ -21,10 +21,9 @@ record ShardReplicaListing(List<ClusterShard> shards) {
   private static final String LEADER = "leader";
 
   /**
-   * Puts together what the nodes said.
+   * Merges the nodes' reports.
    *
-   * @param own what this node said, which knows every shard
-   * @param votes who votes in each log
+   * @param own this node's report, which lists every shard
    */
   static ShardReplicaListing of(List<Known> nodes, NodeReport own, List<QuorumStatus> votes) {
     List<ClusterShard> shards = new ArrayList<>();
@@ -107,7 +106,6 @@ record ShardReplicaListing(List<ClusterShard> shards) {
         replica.fencedEvents());
   }
 
-  /** The names of the shards that a node leads. */
   List<String> ledBy(String node) {
     return shards.stream()
         .filter(shard -> Objects.equals(shard.leader(), node))
@@ -115,7 +113,6 @@ record ShardReplicaListing(List<ClusterShard> shards) {
         .toList();
   }
 
-  /** A node with what it leads. */
   ClusterNode withLeads(ClusterNode node) {
     return new ClusterNode(
         node.id(),

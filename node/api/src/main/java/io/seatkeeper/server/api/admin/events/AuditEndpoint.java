@@ -81,9 +81,9 @@ public final class AuditEndpoint {
   }
 
   /**
-   * Sends the trail, or a part of it, as a table.
+   * Sends the audit log, or part of it, as a table.
    *
-   * @param format makes an empty one that tells times of a zone
+   * @param format creates an empty table for a time zone
    */
   private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
     exchange.offload(
@@ -148,7 +148,7 @@ public final class AuditEndpoint {
     return order == null ? new About.Everything() : new OneOrder(reference(metadata, order));
   }
 
-  /** Only orders that were opened here have references of one form; others keep their own. */
+  /** Normalises the reference of an order that was opened here. Other references stay as typed. */
   private static String reference(EventMetadata metadata, String typed) {
     String reference = OrderKeys.reference(typed);
     boolean known = metadata.shard().read(view -> view.order(metadata.number(), reference) != null);

@@ -19,9 +19,7 @@ final class AuditLogRows implements TableRows {
   private @Nullable AuditQuery query;
 
   /**
-   * A table to be filled.
-   *
-   * @param query what its first page is
+   * @param query the query for the first page
    */
   AuditLogRows(
       EventAuditLog auditLog,

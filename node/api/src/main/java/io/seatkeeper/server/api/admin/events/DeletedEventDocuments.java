@@ -62,9 +62,9 @@ public final class DeletedEventDocuments {
   }
 
   /**
-   * Refuses to delete an event whose papers somebody still needs.
+   * Rejects the deletion of an event whose documents are still in use.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when there is one
+   * @throws io.seatkeeper.server.problem.ProblemException if a till is open
    */
   public void requireDone(EventMetadata event) {
     tills.requireClosed(event);
@@ -92,7 +92,7 @@ public final class DeletedEventDocuments {
     }
   }
 
-  /** A new event is to have none of the papers that one of its key had. */
+  /** Ensures that a new event inherits no documents from an earlier event with the same key. */
   public void makeWay(EventMetadata created) throws InterruptedException {
     // A node that died while it deleted that one has left them.
     List<EventMetadata> deleted = events.deleted(WorkspaceScope.of(created), created.key());
@@ -118,7 +118,7 @@ public final class DeletedEventDocuments {
     }
   }
 
-  /** An event was brought back: so is what there is about it. */
+  /** Moves the documents of an undeleted event back under its key. */
   public void bringBack(EventMetadata event) throws InterruptedException {
     for (StoredDocument document : aside(event.workspace(), event.number())) {
       String name = document.name().substring(document.name().indexOf('.') + 1);
@@ -158,10 +158,7 @@ public final class DeletedEventDocuments {
     }
   }
 
-  /**
-   * Forgets the papers of events that are forgotten by now, and gives those back to their events
-   * that a node left here when it died.
-   */
+  /** Removes the documents of purged events, and completes undeletions that a crash interrupted. */
   private void tidyUp() throws InterruptedException {
     if (!catalogue.status().leader()) {
       return;
@@ -192,7 +189,7 @@ public final class DeletedEventDocuments {
     return event != null && event.number() == number;
   }
 
-  /** The key of the event with a number, deleted or not; null when it is forgotten. */
+  /** Returns the key of an event, deleted or not; null if it was purged. */
   private @Nullable String keyOf(int event) {
     for (Shard shard : shards.ofEvents()) {
       String key =
@@ -208,7 +205,7 @@ public final class DeletedEventDocuments {
     return null;
   }
 
-  /** An event that moves may not be known yet where it comes. */
+  /** A moving event may not be visible on its target shard yet. */
   private void catchUp() {
     CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
   }

@@ -11,14 +11,13 @@ import org.jspecify.annotations.Nullable;
 public final class DeletionBodies {
   private DeletionBodies() {}
 
-  /** What is to become of a deleted event. */
   @Json
   @ApiDoc("Whether the event is deleted.")
   public record Deletion(
       @ApiDoc("false restores the event with all its data; true changes nothing.")
           boolean deleted) {}
 
-  /** An event that can be brought back. */
+  /** A deleted event that has not been purged yet. */
   @Json
   @ResponseSchema
   record DeletedEvent(
@@ -42,7 +41,7 @@ public final class DeletionBodies {
     }
   }
 
-  /** All such events of a workspace, the last deleted one first. */
+  /** A workspace's deleted events, the most recently deleted first. */
   @Json
   @ResponseSchema
   record DeletedEvents(List<DeletedEvent> items) {}

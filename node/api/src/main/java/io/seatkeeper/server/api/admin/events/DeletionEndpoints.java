@@ -126,7 +126,7 @@ public final class DeletionEndpoints {
     return send(event, new DeleteEvent(event.number(), over));
   }
 
-  /** People who have paid for a show are not to lose it because somebody says that it is over. */
+  /** Verifies the caller's claim that the event is over, to protect buyers who have paid. */
   private void requireOver(EventMetadata event) throws InterruptedException {
     ShowTimeParser parser = ShowTimeParser.of(shows.of(event.workspace(), event.key()).record());
     Instant end = parser.ends() == null ? parser.starts() : parser.ends();
@@ -142,7 +142,7 @@ public final class DeletionEndpoints {
                   + " correct that first.")
           .thrown();
     }
-    // Nobody buys any more what is over, though nobody ended the sale.
+    // The event is over, even if nobody ended its sale.
     deleter.pause(event);
   }
 
@@ -193,7 +193,7 @@ public final class DeletionEndpoints {
                 ApiResponse.empty(204), event.shard().status().token());
           }
           if (event == null) {
-            // Whoever asks again finds it where it was.
+            // A retry finds the event already restored.
             EventMetadata back =
                 events.find(
                     WorkspaceScope.of(exchange), EventDirectory.keyOf(exchange.param("event")));

@@ -65,10 +65,10 @@ public final class EventCopier {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT);
 
-  /** What a date adds to the key of the event that it was made of, after a dash or dot. */
+  /** The suffix that a copy adds to the original's key, after a dash or dot. */
   private static final String DATE = "\\d{4}-\\d{2}-\\d{2}(-\\d{4})?";
 
-  /** So many steps one date may take: two million objects that are not as they were drawn. */
+  /** The maximum number of steps per date: enough for two million modified objects. */
   private static final int STEPS_A_DATE = 20_000;
 
   private final EventShardAssigner assigner;
@@ -100,7 +100,7 @@ public final class EventCopier {
             .toList();
   }
 
-  /** What is copied of an event. */
+  /** The state that is copied from an event. */
   private record Original(
       String workspace,
       String key,
@@ -124,7 +124,6 @@ public final class EventCopier {
           changes(event));
     }
 
-    /** The same with the dates of its tiers moved to another date of the event. */
     Original movedBy(UnaryOperator<@Nullable String> moved) {
       List<TicketType> types =
           prices.ticketTypes().stream()
@@ -157,12 +156,12 @@ public final class EventCopier {
       return time == null ? 0 : Instant.parse(time).toEpochMilli();
     }
 
-    /** Whether it sells, or will: what was stopped for a reason does not go on elsewhere. */
+    /** Copies do not inherit a sale that was paused or closed. */
     boolean isSelling() {
       return sale.state() != SaleState.PAUSED && sale.state() != SaleState.CLOSED;
     }
 
-    /** What the organiser has decided about places since the event began. */
+    /** The organiser's changes to objects since the event was created. */
     private static List<ObjectUpdate> changes(EventView event) {
       List<ObjectUpdate> updates = new ArrayList<>();
       for (int object = 0; object < event.venue().objectCount(); object++) {
@@ -189,9 +188,10 @@ public final class EventCopier {
   }
 
   /**
-   * Makes an event of each date.
+   * Creates an event for each date.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when one is refused; those before it stay
+   * @throws io.seatkeeper.server.problem.ProblemException if a date is rejected; the earlier ones
+   *     remain
    */
   Copied copy(Exchange exchange, EventMetadata event, Copies wanted) throws InterruptedException {
     Original original =
@@ -236,11 +236,11 @@ public final class EventCopier {
   }
 
   /**
-   * Makes a draft in another workspace of an event that was deleted, under the key that it had.
-   * Repeats harmlessly. That workspace has its chart and its papers already.
+   * Recreates a deleted event as a draft with the same key in another workspace, which must already
+   * have its chart and documents. Idempotent.
    *
-   * @param known the number of the draft, where an earlier try has made it; otherwise 0
-   * @return the number of the draft
+   * @param known the draft's number if an earlier attempt created it; otherwise 0
+   * @return the draft's number
    */
   public int remake(Shard shard, int deleted, String workspace, int known)
       throws InterruptedException {
@@ -254,19 +254,19 @@ public final class EventCopier {
     return number;
   }
 
-  /** What the keys of all dates of a run have in common. */
+  /** Returns the key without date suffixes, which all dates of a run share. */
   static String runOf(String key) {
     return key.replaceFirst("([.-]" + DATE + ")+$", "");
   }
 
-  /** What the keys of further dates begin with that belong to the placement group of an event. */
+  /** The key prefix for additional dates in the event's placement group. */
   private static String baseInGroup(String key) {
     String group = EventDirectory.groupOf(key);
     String run = runOf(key);
     return run.length() > group.length() ? run + "-" : group + ".";
   }
 
-  /** The dates by the keys of their events; two on one day are told apart by the time. */
+  /** Maps the new events' keys to their start times. A second key for a day includes the time. */
   private static Map<String, Instant> keys(List<CopyDate> dates, String base, ZoneId zone) {
     Map<String, Instant> keys = new LinkedHashMap<>();
     for (int at = 0; at < dates.size(); at++) {
@@ -286,7 +286,7 @@ public final class EventCopier {
     return keys;
   }
 
-  /** The steps that make one event, each under a key of its own. */
+  /** Submits the commands that create one event, each with its own idempotency key. */
   private final class Steps implements IdempotentCommandSender {
     private final Exchange exchange;
     private final String group;
@@ -316,7 +316,7 @@ public final class EventCopier {
     Shard shard = place.shard();
     int number = create(steps, place, original, original.workspace, key);
     if (!coded.equals(EventPromoCodes.NONE)) {
-      // Before there are prices: not everybody is to see those for members.
+      // Codes precede prices, so that members' prices are never public.
       codes.change(
           original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? coded : kept);
     }
@@ -350,7 +350,6 @@ public final class EventCopier {
     return ((EventCreated) steps.ask(place.shard(), create).outcome()).event();
   }
 
-  /** Gives an event the prices of another, and what was decided about its places. */
   private static void furnish(
       IdempotentCommandSender steps, Shard shard, Original original, int number)
       throws InterruptedException {

@@ -32,9 +32,9 @@ public final class EventDeleter {
 
   /**
    * Deletes the event; pauses its sale and releases its holds if they prevent that. The engine
-   * checks the orders first, so a deletion that is refused because of them changes nothing.
+   * checks the orders first, so a deletion that is rejected because of them changes nothing.
    *
-   * @param over whether paid orders may be in it
+   * @param over whether the event may have paid orders
    */
   public Reply delete(EventMetadata event, boolean over) throws InterruptedException {
     DeleteEvent delete = new DeleteEvent(event.number(), over);

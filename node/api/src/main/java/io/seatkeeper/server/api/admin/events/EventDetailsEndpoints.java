@@ -158,7 +158,7 @@ public final class EventDetailsEndpoints {
             resale.of(metadata).mode() == WaitingListCommand.Mode.CLOSED ? null : Boolean.TRUE));
   }
 
-  /** The organiser's word to buyers where the show was called off; null where it takes place. */
+  /** The organiser's message to buyers; null unless the event is cancelled. */
   private @Nullable String note(EventMetadata metadata) {
     CalledOff said = calledOff.of(metadata.workspace(), metadata.key());
     return said == null ? null : said.note();

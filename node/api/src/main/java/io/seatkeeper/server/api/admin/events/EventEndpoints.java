@@ -157,7 +157,7 @@ public final class EventEndpoints {
   /** An event of a key's workspace; empty if it is gone. */
   Optional<Event> describe(Credential caller, String key) {
     WorkspaceScope scope = WorkspaceScope.of(caller);
-    // An event that moves is on two shards for a moment; where it came is later in its history.
+    // A moving event is briefly on two shards; the target has the higher version.
     return shards.ofEvents().stream()
         .flatMap(shard -> Stream.ofNullable(shard.read(view -> Seen.of(scope.event(view, key)))))
         .reduce(Seen::later)
@@ -205,7 +205,7 @@ public final class EventEndpoints {
     return CommandDispatcher.stamped(ApiResponse.json(200, updated), reply);
   }
 
-  /** Keeps what the event's page asks for; the sale itself need not know. */
+  /** Stores the details that the event's page requires of buyers. The engine does not need them. */
   private void ask(String workspace, String key, EventRequests.@Nullable Settings wanted)
       throws InterruptedException {
     if (wanted != null && wanted.mailOptional() != null) {
@@ -231,7 +231,7 @@ public final class EventEndpoints {
     return seen;
   }
 
-  /** An event as it was, copied; words and sums are made of it outside the shard's lock. */
+  /** A copy of an event's state, so that the response can be built outside the shard's lock. */
   private record Seen(
       int number,
       String key,

@@ -105,7 +105,7 @@ final class EventIndex implements Mirror {
     database.add(this);
   }
 
-  /** The keys that sort after one. A moving event is on two shards for a moment. */
+  /** Returns a page of distinct keys: a moving event is briefly on two shards. */
   List<String> keys(String workspace, String after, int limit) {
     return database.query(
         sql ->

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class EventRequests {
   private EventRequests() {}
 
-  /** An event to put on sale. */
   @Json
   @ApiDoc
   public record NewEvent(
@@ -31,7 +30,6 @@ public final class EventRequests {
                   + " on sale immediately.")
           @Nullable Boolean draft) {}
 
-  /** What to change of an event. */
   @Json
   @ApiDoc
   public record EventPatch(
@@ -44,7 +42,6 @@ public final class EventRequests {
           @FieldLimits(least = 0)
           @Nullable Integer chartVersion) {}
 
-  /** An event's rules; what is left out stays as it is. */
   @Json
   @ApiDoc("Omitted fields are unchanged.")
   public record Settings(
@@ -71,7 +68,6 @@ public final class EventRequests {
               "Whether buyers may omit their email address on the event's own page. API orders"
                   + " never need one. Requires feature version 8.")
           @Nullable Boolean mailOptional) {
-    /** What the engine is to change. */
     static SettingsChange change(@Nullable Settings wanted) {
       return wanted == null
           ? SettingsChange.NONE

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class EventResponses {
   private EventResponses() {}
 
-  /** An event. */
   @Json
   @ResponseSchema
   public record Event(
@@ -44,7 +43,7 @@ public final class EventResponses {
       @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone,
       @ApiDoc("True if the event is cancelled; otherwise absent.") @Nullable Boolean calledOff) {}
 
-  /** An event as it stands, in places, in money, and as it went on this node. */
+  /** An event's places, revenue and recent activity on this node. */
   @Json
   @ResponseSchema
   public record Figures(
@@ -76,7 +75,6 @@ public final class EventResponses {
                   + " are none.")
           @Nullable List<Money> otherMoney) {}
 
-  /** Money of an event's orders, in minor units; the currency is empty in a free event. */
   @Json
   @ResponseSchema
   public record Money(
@@ -93,7 +91,7 @@ public final class EventResponses {
       @ApiDoc("The amount still owed on changed orders; absent if there is none.")
           @Nullable Long owed) {}
 
-  /** Counts of equal times, the oldest first; the last one ended at {@code until}. */
+  /** Counts per interval, oldest first. */
   @Json
   @ResponseSchema
   public record Series(
@@ -109,7 +107,6 @@ public final class EventResponses {
                   + " limit. Not included in any other count.")
           List<Integer> askedToWait) {}
 
-  /** An event's rules. */
   @Json
   @ResponseSchema
   public record EventRules(
@@ -135,7 +132,6 @@ public final class EventResponses {
     }
   }
 
-  /** A page of events; {@code next} goes on from here, null at the end. */
   @Json
   @ResponseSchema
   public record Events(
@@ -143,7 +139,6 @@ public final class EventResponses {
       @ApiDoc("Pass it as after to get the next page; absent on the last page.")
           @Nullable String next) {}
 
-  /** One change of an event's trail. */
   @Json
   @ResponseSchema
   public record AuditItem(
@@ -172,7 +167,6 @@ public final class EventResponses {
                   + " automatic changes, and changes before feature version 10.")
           @Nullable String key) {}
 
-  /** A page of a trail; {@code next} goes on from here, null at the end. */
   @Json
   @ResponseSchema
   public record Audit(

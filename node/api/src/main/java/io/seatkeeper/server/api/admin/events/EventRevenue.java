@@ -34,10 +34,10 @@ final class EventRevenue {
   private record Counted(long againNanos, Map<String, EventRevenueView> byCurrency) {}
 
   /**
-   * An event's money: in its own currency first, then in those that orders have besides.
+   * Returns an event's revenue in its own currency first, then in its orders' other currencies.
    *
-   * @param currency the event's; empty for a free one
-   * @param sum the shard's
+   * @param currency empty for a free event
+   * @param sum the shard's total for the event
    */
   List<Money> of(Shard shard, int event, String currency, EventRevenueView sum) {
     if (sum.equals(EventRevenueView.NONE)) {

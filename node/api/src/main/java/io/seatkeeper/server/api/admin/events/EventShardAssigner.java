@@ -59,19 +59,18 @@ public final class EventShardAssigner {
     this.provisioner = new ShardProvisioner(commandSender);
   }
 
-  /** Sends commands that repeat harmlessly. */
   IdempotentCommandSender asker() {
     return commandSender;
   }
 
-  /** Where an event is to be created, pinned to a version of its chart. */
+  /** The shard and chart version for a new event. */
   public record Place(Shard shard, int chartVersion) {}
 
   /**
-   * The place for a new event with a key; its shard has workspace and chart from now on.
+   * Assigns a shard to a new event, and copies the workspace and the chart to it.
    *
    * @param version the chart's version; 0 for the newest
-   * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown, or the key is
+   * @throws io.seatkeeper.server.problem.ProblemException if the chart is unknown or the key is
    *     reserved
    */
   public Place prepare(String workspace, String key, String chart, int version)
@@ -140,7 +139,7 @@ public final class EventShardAssigner {
         + assigned.stream().filter(each -> each.shard.equals(shard)).count();
   }
 
-  /** These commands repeat harmlessly by nature; they have no keys. */
+  /** These commands are idempotent, so they need no idempotency key. */
   private static Reply send(
       CommandDispatcher dispatcher, SetupListener setups, Shard shard, Command command)
       throws InterruptedException {

@@ -45,9 +45,9 @@ public final class EventStatisticsEndpoint {
   private final EventRevenue eventRevenue;
 
   /**
-   * The endpoint.
+   * Creates the endpoint.
    *
-   * @param watchers how many watch the event with a number on this node
+   * @param watchers maps an event's number to its number of watchers on this node
    */
   public EventStatisticsEndpoint(
       EventDirectory events,
@@ -61,7 +61,6 @@ public final class EventStatisticsEndpoint {
     this.watchers = watchers;
   }
 
-  /** The one route. */
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/events/{event}/figures", EVENT, SECRET)
@@ -95,7 +94,7 @@ public final class EventStatisticsEndpoint {
     return ApiResponse.json(200, figures);
   }
 
-  /** How many watch where the request came from, if a gateway says so: they share a feed there. */
+  /** The number of watchers that a gateway reports. They share one feed from this node. */
   private static int atGateway(Exchange exchange) {
     String told = exchange.header(LiveFeed.WATCHING);
     return told != null && told.matches("[0-9]{1,9}") ? Integer.parseInt(told) : 0;

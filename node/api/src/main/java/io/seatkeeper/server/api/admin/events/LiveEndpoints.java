@@ -40,9 +40,9 @@ public final class LiveEndpoints {
   private final Executor executor;
 
   /**
-   * Endpoints over these maps and this feed.
+   * Creates the endpoints.
    *
-   * @param executor where maps are put together and compressed, off the event loops
+   * @param executor builds and compresses maps off the event loops
    */
   public LiveEndpoints(
       EncodedSeatMapCache cache, LiveFeed feed, Executor executor, TimeSource time) {
@@ -52,7 +52,6 @@ public final class LiveEndpoints {
     this.executor = executor;
   }
 
-  /** The two routes. */
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/events/{event}/objects", EVENT, OPEN)
@@ -99,7 +98,7 @@ public final class LiveEndpoints {
         : cache.read(event, seen(exchange));
   }
 
-  /** The front has waited for the token's index; the map must show it too. */
+  /** The request pipeline has waited for the token's index; the map must reflect it too. */
   private static @Nullable CausalToken seen(Exchange exchange) {
     String inQuery = exchange.query(Route.AFTER);
     String text = inQuery == null ? exchange.header(RequestPipeline.SEATKEEPER_TOKEN) : inQuery;

@@ -101,7 +101,7 @@ public final class ReportEndpoint {
     }
   }
 
-  /** What an event's tables count: places, that is 1 for an object and the capacity of an area. */
+  /** One row of counts, in places: 1 for an object, and the capacity for an area. */
   private static final class Row {
     private int objects;
     private long people;
@@ -257,7 +257,7 @@ public final class ReportEndpoint {
           });
     }
 
-    /** The four tables as one, whose first column says which. */
+    /** Writes the four tables as one, whose first column names the grouping. */
     void writeTo(TableExport table) {
       table.head(
           "by",

@@ -33,7 +33,9 @@ import java.util.function.Function;
 /** Endpoints that read, schedule, pause and stop an event's sale. */
 public final class SaleEndpoints {
 
-  /** The step that stops everybody; what it makes of the sale is told beside its state. */
+  /**
+   * The requested state that stops the sale for everyone. Responses report it as a separate flag.
+   */
   private static final String STOPPED = "stopped";
 
   private final EventDirectory events;
@@ -85,7 +87,7 @@ public final class SaleEndpoints {
                 : new SetSaleState(metadata.number(), SaleBodies.state(wanted)));
   }
 
-  /** These commands repeat harmlessly by nature; they have no keys. */
+  /** These commands are idempotent, so they need no idempotency key. */
   private ApiResponse change(
       Exchange exchange, BiFunction<EventMetadata, EventSale, Command> command)
       throws InterruptedException {
@@ -101,7 +103,7 @@ public final class SaleEndpoints {
         });
   }
 
-  /** A sale as it was, copied, with the time its shard had reached and what is to be said of it. */
+  /** A copy of a sale's state, with its shard's time and any warnings. */
   private record Seen(EventSale sale, long wallMillis, List<String> notes) {}
 
   private static Seen look(EventMetadata metadata, Function<EventView, List<String>> notes) {

@@ -65,7 +65,10 @@ final class UnusedChartVersionsEndpoint {
     return CommandDispatcher.stamped(ApiResponse.empty(204), shards.catalogue().status().token());
   }
 
-  /** Events come first: one that changes its chart meanwhile has stored its receipts' before. */
+  /**
+   * Reads events before receipts: an event stores its receipts' chart version before it switches to
+   * another.
+   */
   private Set<Integer> used(String workspace, String chart) {
     Set<Integer> used = new HashSet<>();
     for (Shard shard : shards.ofEvents()) {

@@ -6,9 +6,8 @@ import java.util.Optional;
 
 /** The state of a node apart from its shards. */
 public interface NodeCondition {
-  /** What it is good for now. */
   Readiness readiness();
 
-  /** Why it ends itself; empty while it is live. */
+  /** The reason that the node is shutting down; empty while it is live. */
   Optional<Stop> stop();
 }

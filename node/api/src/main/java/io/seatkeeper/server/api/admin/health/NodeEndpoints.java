@@ -64,7 +64,7 @@ public final class NodeEndpoints {
             .handle(this::scrape));
   }
 
-  /** The line that says more is in the log: whoever asks for health may be anybody. */
+  /** The endpoint is public, so the details of a shutdown are only logged. */
   private ApiResponse live() {
     Optional<Stop> stop = condition.stop();
     return ApiResponse.json(
@@ -80,11 +80,11 @@ public final class NodeEndpoints {
             }));
   }
 
-  /** For whoever stops, empties or replaces nodes. */
+  /** For tools that stop, drain or replace nodes. */
   private ApiResponse ready() {
     List<ShardStatus> statuses = shards.shards().stream().map(Shard::status).toList();
     Readiness readiness = condition.readiness();
-    // A node that ends itself says why in one word, as it does where it is asked whether it lives.
+    // A node that is shutting down gives the same one-word reason as the liveness check.
     String reason = condition.stop().map(stop -> stop.reason().word()).orElse(readiness.reason());
     return health(
         readiness.ready(),
@@ -110,7 +110,7 @@ public final class NodeEndpoints {
         });
   }
 
-  /** For whoever sends buyers. */
+  /** For load balancers. */
   private ApiResponse serving() {
     Readiness readiness = condition.readiness();
     return health(

@@ -74,7 +74,7 @@ public final class IdempotencyCache {
   private static final long EVICT_EVERY_MILLIS = 10_000;
   private static final int EVICTED_AT_ONCE = 200;
 
-  /** A fifth of the papers that the catalogue holds, and an eighth of their bytes. */
+  /** A fifth of the catalogue's document limit, and an eighth of its byte limit. */
   static final Bounds BOUNDS = new Bounds(20_000, 32 << 20);
 
   record Bounds(int responses, long bytes) {}
@@ -95,17 +95,17 @@ public final class IdempotencyCache {
   }
 
   /**
-   * Where a request's response is stored.
+   * The storage location of a response.
    *
-   * @param secret encrypts it
+   * @param secret the encryption key
    */
   private record Slot(Shard shard, String workspace, String name, Bytes secret) {}
 
   /**
-   * What the cache knows of a request.
+   * The result of a cache lookup.
    *
-   * @param first null when the request is new
-   * @param slot null when its response cannot be stored
+   * @param first null if the request is new
+   * @param slot null if its response cannot be stored
    */
   private record Lookup(@Nullable ApiResponse first, @Nullable Slot slot) {
     static final Lookup BYPASS = new Lookup(null, null);
@@ -225,7 +225,7 @@ public final class IdempotencyCache {
     return time.millis() - catalogue.read(ShardView::requestWindowMillis);
   }
 
-  /** The request has had its effect, so its caller gets the answer whatever becomes of this. */
+  /** The request has taken effect, so the response is returned even if it cannot be stored. */
   private ApiResponse store(Slot slot, Route route, ApiResponse response)
       throws IOException, GeneralSecurityException, InterruptedException {
     ApiResponse kept =

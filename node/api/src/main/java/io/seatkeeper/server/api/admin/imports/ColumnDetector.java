@@ -63,9 +63,9 @@ final class ColumnDetector {
   final ImportColumns columns;
 
   /**
-   * Columns whose meaning a person must confirm. The mapping has the proposal by then.
+   * Columns whose meaning a person must confirm. The mapping already contains the proposal.
    *
-   * @param about counted from 0
+   * @param about zero-based column indexes
    */
   record Doubt(Code code, List<Integer> about, String message) {}
 
@@ -92,7 +92,6 @@ final class ColumnDetector {
     }
   }
 
-  /** Whether a status of a code says that it was used up. */
   static boolean isSpent(String cell) {
     return SPENT.matcher(RowStatus.word(cell)).matches();
   }
@@ -153,7 +152,7 @@ final class ColumnDetector {
             : " (" + ExampleCollector.cut(headers.cell(column)) + ")");
   }
 
-  /** All doubts as one question, so that one answer settles them; null for none. */
+  /** Merges all ambiguities into one question, so that one answer settles them; null for none. */
   @Nullable Doubt doubt(int width) {
     List<Doubt> doubts = new ArrayList<>();
     for (ImportColumnKind kind : columns.kinds()) {

@@ -85,16 +85,16 @@ final class GuestBooker {
    * @param state null where there is none yet
    */
   record Listed(GuestParty party, OrderKeys.Naming naming, @Nullable OrderState state) {
-    /** Whether it is still to be booked; an open one was cut off half way. */
+    /** Whether it still has to be booked. An open order is left from an interrupted import. */
     boolean isMissing() {
       return state == null || state == OrderState.OPEN;
     }
   }
 
   /**
-   * Finds what has become of a party. One whose order ran out gets the next reference.
+   * Finds a party's order. If that has expired, the party gets the next reference.
    *
-   * @param twin tells it from other parts of its party in the same area
+   * @param twin distinguishes parts of one party in the same area
    */
   Listed look(EventMetadata metadata, GuestParty party, int twin) {
     String who =
@@ -119,11 +119,11 @@ final class GuestBooker {
   }
 
   /**
-   * Books a party that is missing.
+   * Books a missing party.
    *
-   * @param mails whether it gets its tickets by mail
-   * @param longestMillis how long the event lets places be held
-   * @return why it could not be booked; null when it is
+   * @param mails whether to email its tickets
+   * @param longestMillis the event's maximum hold duration
+   * @return the rejection; null on success
    */
   @Nullable Problem book(EventMetadata metadata, Listed listed, boolean mails, long longestMillis)
       throws InterruptedException {
@@ -135,7 +135,7 @@ final class GuestBooker {
     if (refused != null) {
       return Problem.of(refused);
     }
-    // Before it is booked: whoever sends mails looks at the order then.
+    // Store the buyer first, because the confirmation triggers the email.
     keep(metadata, listed, mails);
     try {
       operations.confirm(orders.find(metadata, reference), "", null);

@@ -65,7 +65,7 @@ final class GuestListImportEndpoint {
   private static final String UPDATE = "update";
   private static final String BARCODES = "barcodes";
 
-  /** So many orders are on their way at once: the log takes them in one entry. */
+  /** The number of orders in flight, so that the log can batch them into one entry. */
   private static final int AT_ONCE = 256;
 
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
@@ -113,7 +113,6 @@ final class GuestListImportEndpoint {
         .handle(this::take);
   }
 
-  /** A list that can be imported. */
   private record Checked(
       GuestListDifference difference, Set<String> endedBarcodes, ImportPreview preview) {}
 
@@ -196,7 +195,7 @@ final class GuestListImportEndpoint {
             checked.preview));
   }
 
-  /** Whether an order keeps tickets, which its address has not been sent. */
+  /** Whether an order keeps tickets that have not been sent to its address. */
   private boolean awaitsTickets(GuestListDifference difference, Imported order) {
     Buyer renamed = difference.renamed.get(order);
     return order.isBooked()
@@ -278,9 +277,7 @@ final class GuestListImportEndpoint {
     return language;
   }
 
-  /**
-   * Looks at a place, and counts it among those that the list wants in addition to those it frees.
-   */
+  /** Adds a place to the list's net demand, and reports an error if that is not available. */
   private static void requireFree(
       EventMetadata event,
       GuestParty.Place place,
@@ -297,7 +294,7 @@ final class GuestListImportEndpoint {
     }
   }
 
-  /** Why so many people cannot have an object; empty when they can. */
+  /** Returns the reason that a quantity of an object is unavailable; empty if it is available. */
   private static String faultOf(EventView event, int object, int people) {
     if (!event.forSale(object) || !event.blockReason(object).isEmpty()) {
       return "This place is blocked or not for sale. Make it available first.";
@@ -343,7 +340,7 @@ final class GuestListImportEndpoint {
     void take(T item) throws InterruptedException;
   }
 
-  /** Takes a step for many parties, in the name of who has asked. The first failure ends all. */
+  /** Runs the steps under the caller's API key. The first failure stops the rest. */
   private static <T> void together(Collection<T> all, Step<T> step)
       throws InterruptedException, ExecutionException {
     String acting = CurrentApiKey.name();

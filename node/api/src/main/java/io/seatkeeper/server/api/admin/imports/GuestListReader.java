@@ -105,10 +105,10 @@ final class GuestListReader {
   record Options(String show, String language, String unpaid, boolean keepsBarcodes) {}
 
   /**
-   * What a list has.
+   * The contents of a guest list.
    *
-   * @param parties one without places has only cancelled rows
-   * @param endedBarcodes those of cancelled rows
+   * @param parties a party without places has only cancelled rows
+   * @param endedBarcodes the barcodes of cancelled rows
    */
   record Read(List<GuestParty> parties, Set<String> endedBarcodes) {}
 
@@ -238,7 +238,10 @@ final class GuestListReader {
         .orElse("");
   }
 
-  /** Unpaid rows are booked unless the caller wants to be asked. Unknown statuses always are. */
+  /**
+   * Unknown statuses always raise a question. Unpaid rows do so only on request, and are otherwise
+   * booked.
+   */
   private void requireClearStatuses(List<SheetRow> rows) {
     List<String> statuses =
         !options.unpaid.isEmpty()
@@ -355,7 +358,8 @@ final class GuestListReader {
   }
 
   /**
-   * As in {@code de}, {@code de-CH}, Deutsch or German; empty for one in which no mail is written.
+   * Accepts forms such as {@code de}, {@code de-CH}, Deutsch and German. Returns empty for an
+   * unsupported language.
    */
   static String languageIn(String text) {
     return text.isEmpty()

@@ -24,7 +24,6 @@ record GuestParty(
    * @param barcodes one for each person, or none
    */
   record Place(int line, int object, int quantity, String ticketType, List<String> barcodes) {
-    /** Its people from one position up to another. */
     Place slice(int from, int to) {
       return new Place(
           line,
@@ -48,7 +47,7 @@ record GuestParty(
     return places.stream().mapToInt(Place::quantity).sum();
   }
 
-  /** The same in parts of so many people at most: an order has no more. */
+  /** Splits the party so that no part exceeds the maximum size of an order. */
   List<GuestParty> inParts(int most) {
     List<GuestParty> parts = new ArrayList<>();
     int room = 0;
@@ -72,7 +71,7 @@ record GuestParty(
     return parts;
   }
 
-  /** What is ordered: lines of one area and ticket type are one item. */
+  /** Rows with the same area and ticket type become one item. */
   List<OrderItem> items(int event) {
     Map<Map.Entry<Integer, String>, Integer> counts = new LinkedHashMap<>();
     places.forEach(
@@ -85,7 +84,6 @@ record GuestParty(
     return items;
   }
 
-  /** How many people it has in each object. */
   SortedMap<Integer, Integer> peopleByObject() {
     SortedMap<Integer, Integer> people = new TreeMap<>();
     places.forEach(place -> people.merge(place.object(), place.quantity(), Integer::sum));

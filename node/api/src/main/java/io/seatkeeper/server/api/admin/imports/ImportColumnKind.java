@@ -163,7 +163,6 @@ enum ImportColumnKind {
     return kinds.stream().filter(kind -> kind.isCalled(header)).findFirst().orElse(null);
   }
 
-  /** Whether a header says this. */
   private boolean isCalled(String header) {
     SeatListColumnMapping.Column ofSeats =
         switch (this) {

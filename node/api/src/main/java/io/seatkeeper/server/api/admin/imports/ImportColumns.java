@@ -32,7 +32,7 @@ final class ImportColumns {
     this.headers = headers;
   }
 
-  /** A cell's text; empty also for what programs write in place of nothing. */
+  /** A cell's text; empty for placeholders such as "n/a". */
   static String value(SheetRow row, int column) {
     String cell = row.cell(column);
     return cell.length() < 5 && NOTHING_THERE.contains(cell.toLowerCase(Locale.ROOT)) ? "" : cell;
@@ -56,7 +56,7 @@ final class ImportColumns {
     return ranks.getOrDefault(column, ImportColumnKind.PLAIN);
   }
 
-  /** The columns of a kind, those that count first at the front. */
+  /** The columns of a kind, in order of precedence. */
   List<Integer> of(ImportColumnKind kind) {
     return List.copyOf(columns.getOrDefault(kind, List.of()));
   }
@@ -126,7 +126,7 @@ final class ImportColumns {
             .collect(Collectors.joining(" ")));
   }
 
-  /** The meanings of so many columns, in the words of the option {@code columns}. */
+  /** The kinds of the first columns, as named in the query parameter {@code columns}. */
   List<String> words(int width) {
     List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
     columns.forEach(

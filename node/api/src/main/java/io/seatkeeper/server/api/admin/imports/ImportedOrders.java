@@ -73,7 +73,7 @@ final class ImportedOrders {
           == order.lines().stream().mapToInt(OrderLine::quantity).sum();
     }
 
-    /** Claims up to so many people in an object, and returns how many it had. */
+    /** Claims up to a quantity of an object, and returns the quantity claimed. */
     int claim(int object, int people, boolean ofReturned) {
       Map<Integer, Integer> left = ofReturned ? returned : unclaimed;
       int some = Math.min(people, left.getOrDefault(object, 0));

@@ -57,7 +57,6 @@ public final class ListImportBodies {
       @ApiDoc("The number of rows that were left out.") int leftOutRows,
       @ApiDoc("The first 200 of those rows.") List<LeftOutRow> leftOut) {}
 
-  /** A row that was not imported. */
   @Json
   @ResponseSchema
   public record LeftOutRow(

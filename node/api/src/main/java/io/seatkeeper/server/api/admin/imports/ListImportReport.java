@@ -26,7 +26,7 @@ final class ListImportReport {
   private int count;
   private @Nullable SeatListImportQuestion offered;
 
-  /** What is wrong with a line; a label says of what, and may be empty. */
+  /** Records an error. The label names the offending value, and may be empty. */
   void fault(int line, String label, ImportError.Code code, String message) {
     if (count++ < MAX_FAULTS) {
       faults.add(
@@ -61,11 +61,7 @@ final class ListImportReport {
     return notes;
   }
 
-  /**
-   * Refuses the list as a whole if a line has a fault.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException then
-   */
+  /** Rejects the whole list if any row has an error. */
   void requireNoFault() {
     if (count > 0) {
       throw Problem.of(
@@ -78,7 +74,6 @@ final class ListImportReport {
     }
   }
 
-  /** The refusal of a list that cannot be read as a whole. */
   static RuntimeException refusal(
       String place,
       ImportError.Code code,
@@ -94,7 +89,7 @@ final class ListImportReport {
         .thrown();
   }
 
-  /** The refusal of a list that has several things, of which a query parameter is to name one. */
+  /** The rejection that asks the caller to choose one of several names with a query parameter. */
   static RuntimeException whichOne(
       SeatListImportQuestion.Code code,
       String option,

@@ -67,7 +67,7 @@ final class MemberCodeReader {
               ACTIVE),
           List.of(CODE, MEMBER));
 
-  /** What Excel leaves of a long number in CSV. */
+  /** Excel's scientific notation for a long number in CSV. */
   private static final Pattern SHORTENED = Pattern.compile("\\d([.,]\\d+)?E\\+\\d\\d");
 
   private static final Set<String> ANY_NUMBER =
@@ -89,17 +89,16 @@ final class MemberCodeReader {
   private final ExampleCollector spent = new ExampleCollector();
 
   /**
-   * What a list has.
+   * The contents of a code list.
    *
-   * @param names of their holders, by code
+   * @param names the holders' names, by code
    */
   record Read(ImportedCodes codes, Map<String, String> names) {}
 
   /**
-   * Begins with a list whose days are those of a time zone.
-   *
-   * @param usualUses of a code whose row has none
-   * @param used how orders spell codes: their uses count on only under that name
+   * @param zone the time zone of the list's dates
+   * @param usualUses the limit for a row that has none
+   * @param used the codes' spellings in existing orders, under which their uses are counted
    */
   MemberCodeReader(
       UploadedSpreadsheetRows list,
@@ -122,9 +121,9 @@ final class MemberCodeReader {
   }
 
   /**
-   * Reads all lines.
+   * Reads all rows.
    *
-   * @param elsewhere says where else the event has a code; null for nowhere
+   * @param elsewhere describes where else the event has a code; null for nowhere
    */
   Read read(Function<String, @Nullable String> elsewhere) {
     List<SheetRow> lines = list.hasColumns() ? list.lines() : bare();
@@ -178,7 +177,7 @@ final class MemberCodeReader {
     }
   }
 
-  /** One column needs no header. Words above codes with digits are one, or a title. */
+  /** A single column needs no header. Words above codes with digits are a header or a title. */
   private List<SheetRow> bare() {
     List<SheetRow> lines = list.lines();
     if (lines.stream().anyMatch(row -> row.filled() > 1)) {
@@ -262,7 +261,7 @@ final class MemberCodeReader {
     }
   }
 
-  /** Why a code can no longer be used; empty if it can. */
+  /** Returns the reason that a code is no longer usable; empty if it is usable. */
   private String ended(SheetRow row) {
     String used = list.cell(row, USED);
     boolean isCounted = used.isEmpty() || SeatRangeCell.isNumber(used) || RowStatus.isNo(used);

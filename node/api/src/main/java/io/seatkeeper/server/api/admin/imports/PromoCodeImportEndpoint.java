@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Imports the codes of a promo code list from a spreadsheet, replacing its existing codes. */
 final class PromoCodeImportEndpoint {
-  /** What fits into one entry of the log, as nodes are usually set. */
+  /** Fits into one log entry with the default settings. */
   private static final int MAX_KEPT_BYTES = 1_000_000;
 
   private final TimeSource time;
@@ -156,7 +156,7 @@ final class PromoCodeImportEndpoint {
             lines.preview(report)));
   }
 
-  /** By how codes are compared. */
+  /** Keyed by normalised code. */
   private static Map<String, OwnLimit> limits(@Nullable ImportedCodes codes) {
     Map<String, OwnLimit> limits = new HashMap<>();
     for (int at = 0; codes != null && at < codes.codes().size(); at++) {
@@ -165,7 +165,7 @@ final class PromoCodeImportEndpoint {
     return limits;
   }
 
-  /** Where the event has codes besides a list, by how they are compared. */
+  /** Maps the event's normalised codes outside this list to a description of their location. */
   private Map<String, String> others(EventMetadata metadata, String key) {
     EventPromoCodes kept = store.of(metadata);
     Map<String, String> others = new HashMap<>();

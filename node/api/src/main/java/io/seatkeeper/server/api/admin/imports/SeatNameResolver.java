@@ -25,7 +25,7 @@ final class SeatNameResolver {
   private final Venue venue;
   private final LabelResolver resolver;
 
-  /** By the last words of their labels; made when a line first leaves out its section. */
+  /** Objects by the last words of their labels; built when a row first omits its section. */
   private @Nullable Map<String, Integer> endings;
 
   private long namesLeft;
@@ -50,7 +50,7 @@ final class SeatNameResolver {
         null);
   }
 
-  /** The objects; none unless each of them is found, and can only be one. */
+  /** Returns the named objects; empty if any name is unknown or ambiguous. */
   List<Integer> find(String section, String row, String seats, SheetRow sheetRow) {
     if (seats.length() > LONGEST_CELL) {
       return List.of();
@@ -103,7 +103,7 @@ final class SeatNameResolver {
     if (found < 0 && section.isEmpty()) {
       found = endings().getOrDefault(LabelResolver.words(label), NONE);
     } else if (found < 0 && venue.sections().isEmpty() && !(row + seat).isEmpty()) {
-      // A hall that is all one has no name for that.
+      // The venue has no sections, so ignore the one in the row.
       found = one("", row, seat);
     }
     return Math.max(NONE, found);

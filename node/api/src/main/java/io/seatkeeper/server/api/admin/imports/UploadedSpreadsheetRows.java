@@ -42,7 +42,7 @@ final class UploadedSpreadsheetRows {
   /** A title and some remarks may stand above the headers. */
   private static final int HEADERS_WITHIN = 30;
 
-  /** Chats put it around a table. */
+  /** The Markdown code fence that chat tools put around a table. */
   private static final String FENCE = "```";
 
   private static final int MAX_UNREAD = 30;
@@ -56,14 +56,14 @@ final class UploadedSpreadsheetRows {
   private final ExportFormat format;
   private final ImportColumns columns;
 
-  /** Whether what has a documented default is asked about, too. */
+  /** Whether choices that have a documented default also raise a question. */
   final boolean asks;
 
   /**
-   * What a kind of list has.
+   * The columns of a kind of list.
    *
-   * @param read its columns; a header that can be two of them is the first that is still missing
-   * @param needed those of which its headers have one at least
+   * @param read the supported columns; an ambiguous header gets the first that matches
+   * @param needed the header row must have at least one of these
    */
   record Form(List<ImportColumnKind> read, List<ImportColumnKind> needed) {}
 
@@ -101,7 +101,7 @@ final class UploadedSpreadsheetRows {
     }
   }
 
-  /** Headers that nobody knows have neither digits nor addresses. */
+  /** Unrecognised headers are assumed to contain neither digits nor email addresses. */
   private static boolean isHeader(SheetRow row) {
     return row.cells().stream()
         .noneMatch(
@@ -163,7 +163,7 @@ final class UploadedSpreadsheetRows {
         sample);
   }
 
-  /** The refusal of a list until an option has one of some values. */
+  /** The rejection that asks the caller to choose a value for an option. */
   RuntimeException question(
       SeatListImportQuestion.Code code,
       String option,
@@ -286,7 +286,6 @@ final class UploadedSpreadsheetRows {
     return columns.has(column);
   }
 
-  /** What the list calls a column. */
   String header(ImportColumnKind column) {
     return header(columns.of(column).getFirst());
   }
@@ -297,12 +296,11 @@ final class UploadedSpreadsheetRows {
         : ExampleCollector.cut(headers.cell(column));
   }
 
-  /** The lines below the headers. */
   List<SheetRow> lines() {
     return lines;
   }
 
-  /** What a line has in a column; empty for nothing. */
+  /** Empty if the row has no value. */
   String cell(SheetRow row, ImportColumnKind column) {
     return columns.cell(row, column);
   }
@@ -343,7 +341,9 @@ final class UploadedSpreadsheetRows {
     return "";
   }
 
-  /** A whole number from 1 on; null for an empty cell, and with a fault for another text. */
+  /**
+   * Parses a positive integer. Returns null for an empty cell, or after reporting an invalid one.
+   */
   @Nullable Integer count(
       SheetRow row, ImportColumnKind column, int most, ListImportReport report) {
     String cell = cell(row, column);
@@ -362,7 +362,6 @@ final class UploadedSpreadsheetRows {
     return null;
   }
 
-  /** Says which columns have something that nobody has read. */
   void tellUnread(ListImportReport report, Set<ImportColumnKind> unused) {
     BitSet unread = new BitSet();
     for (SheetRow row : lines) {

@@ -21,7 +21,7 @@ final class BackupEvents {
   private final Map<Integer, Located> events = new TreeMap<>();
 
   /**
-   * An event with where it is.
+   * An event and its location.
    *
    * @param shard the state that has it; for a purged event, one with only some of its orders
    * @param log the name of its shard; empty for a purged event

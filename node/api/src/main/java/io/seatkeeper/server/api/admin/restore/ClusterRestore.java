@@ -39,12 +39,12 @@ public final class ClusterRestore {
   private @Nullable Report report;
 
   /**
-   * What a restore has done.
+   * The result of a restore.
    *
-   * @param laterSales how many orders and bookings await a decision
+   * @param laterSales the number of orders and bookings that await a decision
    * @param notices sentences for the operator
    * @param complete false if the later sales could not be read, the restored state is inconsistent,
-   *     or damage has lost anything
+   *     or data was lost to damage
    */
   public record Report(
       UUID cluster,

@@ -63,7 +63,6 @@ final class LaterEvents {
     return numbers.getOrDefault(event, event);
   }
 
-  /** Whether the restored cluster has an event. */
   boolean has(int event) {
     return restored.find(event) != null || numbers.getOrDefault(event, 0) != 0;
   }
@@ -128,7 +127,7 @@ final class LaterEvents {
     return log;
   }
 
-  /** Whether a log has this version of a chart afterwards. */
+  /** Copies a chart version to a log if it is missing. Returns whether the log's copy matches. */
   private boolean provide(String log, ChartView chart) throws IOException {
     if (cluster.shard(log).chart(chart.workspace(), chart.chart(), chart.version()) == null) {
       for (CopyChartChunk chunk : ShardProvisioner.chunksOf(chart.workspace(), chart)) {

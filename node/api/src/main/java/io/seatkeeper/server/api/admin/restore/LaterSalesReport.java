@@ -78,7 +78,7 @@ public final class LaterSalesReport {
     return Instant.ofEpochMilli(start.wallMillis());
   }
 
-  /** Up to when the backup has all sales. */
+  /** The time up to which the backup has all sales. */
   public Instant backupEnd() {
     return Instant.ofEpochMilli(end.wallMillis());
   }

@@ -116,7 +116,10 @@ final class LaterWaitingList {
     }
   }
 
-  /** A fan whose entry is refused, because the tickets are on sale again, can confirm again. */
+  /**
+   * Ignores rejections: a fan whose entry is rejected because tickets are on sale can confirm
+   * again.
+   */
   private void send(Command command) throws IOException {
     var _ = cluster.attempt(log, command);
   }

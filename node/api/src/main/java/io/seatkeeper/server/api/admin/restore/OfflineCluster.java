@@ -47,7 +47,7 @@ final class OfflineCluster {
     return people == null ? List.of() : people.all();
   }
 
-  /** Applies a command that may be refused. */
+  /** Applies a command that may be rejected. */
   Outcome attempt(String log, Command command) throws IOException {
     return logs.apply(log, Request.unkeyed(command).by(LaterSale.BY_RESTORE));
   }
@@ -55,7 +55,7 @@ final class OfflineCluster {
   /**
    * Applies a command that the restore depends on.
    *
-   * @throws IOException when it is refused
+   * @throws IOException if it is rejected
    */
   void apply(String log, Command command) throws IOException {
     if (attempt(log, command) instanceof Refused refused) {

@@ -102,7 +102,7 @@ final class PendingSales {
     return new ReconciliationResult(decided.size(), store.pending(workspace).count(), conflicts);
   }
 
-  /** As they are, and as people type them. */
+  /** Returns the references both as typed and normalised. */
   private static Set<String> references(List<String> typed) {
     Set<String> references = new HashSet<>(typed);
     typed.forEach(each -> references.add(OrderKeys.reference(each)));

@@ -159,7 +159,6 @@ record SaleDifference(
     return after == null ? 0 : after.changedWallMillis();
   }
 
-  /** The numbers of all events that it concerns. */
   Set<Integer> events() {
     Set<Integer> events = new TreeSet<>(after == null ? List.of() : after.events());
     places.forEach(place -> events.add(place.event()));

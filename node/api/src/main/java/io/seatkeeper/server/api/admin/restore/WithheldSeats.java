@@ -33,7 +33,6 @@ final class WithheldSeats {
     return !object.isGone() && object.label().equals(place.label()) ? event : null;
   }
 
-  /** The quantity that is booked under a reference. */
   static int booked(ShardView shard, LaterPlace place, String reference) {
     EventView event = eventOf(shard, place);
     return event == null ? 0 : event.bookedBy(place.object(), reference);
@@ -46,7 +45,6 @@ final class WithheldSeats {
         - booked(shard, place, sale.withheldAs());
   }
 
-  /** The free quantity. */
   static int free(ShardView shard, LaterPlace place) {
     EventView event = eventOf(shard, place);
     int object = place.object();

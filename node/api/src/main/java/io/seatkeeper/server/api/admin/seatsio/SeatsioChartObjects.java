@@ -126,7 +126,7 @@ final class SeatsioChartObjects {
     return all;
   }
 
-  /** A table or a chair; if it is not for sale, it stands where the one for sale does. */
+  /** A table or a chair. If it is not sold itself, it takes the position of the object that is. */
   private VenueObject part(
       VenueObject sold, String label, String category, ObjectKind kind, int capacity) {
     int object = venue.indexOf(label);

@@ -198,7 +198,7 @@ final class SeatsioCharts {
             JsonObject.of("list", SeatsioEvents.categories(venue.categories()))));
   }
 
-  /** There, events show what is published. */
+  /** In Seats.io, events follow the published version of their chart. */
   private ApiResponse publish(Exchange exchange) throws InterruptedException, ExecutionException {
     ChartView chart = find(exchange);
     if (!chartEndpoints.publish(exchange, chart.chart(), drawings)) {

@@ -48,7 +48,7 @@ import java.util.stream.Gatherers;
 final class SeatsioCommandMapper {
   private static final Pattern MADE_UP = Pattern.compile("o-[0-9a-f]{32}");
 
-  /** For so long the best places are held that are booked by the next command. */
+  /** The duration of the temporary hold between finding the best places and booking them. */
   private static final long BRIDGE_MILLIS = 60_000;
 
   private static final int FIRST_NOTE_PART = 1 << 16;
@@ -64,12 +64,11 @@ final class SeatsioCommandMapper {
   /** A note's text, and the object that is to have it. */
   record Noted(EventMetadata event, int object, String text) {}
 
-  /** Whether a booking's reference is one that the node gave it. */
   static boolean isMadeUp(String order) {
     return MADE_UP.matcher(order).matches();
   }
 
-  /** Carries changes out in their order; says whether that was done before, under the same key. */
+  /** Applies the changes in order. Returns whether the request was an idempotent replay. */
   boolean change(Exchange exchange, List<Target> targets) throws InterruptedException {
     if (targets.isEmpty()) {
       throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
@@ -153,7 +152,10 @@ final class SeatsioCommandMapper {
                     note)));
   }
 
-  /** There an area's places have no owners: those of the order go first, then anybody's. */
+  /**
+   * In Seats.io an area's places have no owners, so the order's are released first, then any
+   * others.
+   */
   private static Map<String, Integer> owners(
       Target target, SeatsioObjectState area, String order, List<ObjectStatusStep> before) {
     Map<String, Integer> booked = new LinkedHashMap<>(Map.of(order, 0));
@@ -288,7 +290,7 @@ final class SeatsioCommandMapper {
     }
   }
 
-  /** Places are held by now: their clients must not hear that nothing was done, and hold twice. */
+  /** The places are already held, so a failure must not make the client retry and hold twice. */
   private void keepOnHeld(Exchange exchange, List<Noted> notes) throws InterruptedException {
     try {
       keep(exchange, notes);

@@ -42,7 +42,7 @@ final class SeatsioEventEndpoints {
   private static final int MAX_AT_ONCE = 100;
   private static final int KEY_CHARACTERS = 256;
 
-  /** A token may hold a whole block there, and is given more time at will. */
+  /** Seats.io lets a token hold a whole block, and be extended at will. */
   private static final EventSettings SETTINGS =
       new EventSettings(
           0,
@@ -116,7 +116,7 @@ final class SeatsioEventEndpoints {
         JsonObject.of("events", create(exchange, request.text("chartKey"), wanted)));
   }
 
-  /** Looks at all first: what can be foreseen leaves no half of them. */
+  /** Validates all events first, so that a foreseeable error creates none of them. */
   private JsonArray create(Exchange exchange, String chart, List<SeatsioRequest> wanted)
       throws InterruptedException {
     String workspace = exchange.credential().workspace();
@@ -264,7 +264,7 @@ final class SeatsioEventEndpoints {
     return ApiResponse.empty(204);
   }
 
-  /** There an event goes whatever is booked; here it can be brought back for a month. */
+  /** Seats.io deletes an event despite its bookings. Here it can be restored for a month. */
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
     EventMetadata metadata = events.latest(exchange);
     documents.requireDone(metadata);

@@ -80,7 +80,7 @@ public final class SeatsioEvents {
   private final Map<String, Indexed> indexed = new ConcurrentHashMap<>();
 
   /**
-   * What only Seats.io's clients know of an event.
+   * The event attributes that only Seats.io's clients use.
    *
    * @param date yyyy-MM-dd; empty for none
    * @param unnamed whether its key only stands in for a name
@@ -103,7 +103,6 @@ public final class SeatsioEvents {
     this.documents = stores.of(KIND);
   }
 
-  /** The key that an event gets here. */
   static String inner(String workspace, String outer) {
     if (PLAIN.matcher(outer).matches()) {
       return workspace + "." + outer;
@@ -126,9 +125,9 @@ public final class SeatsioEvents {
   }
 
   /**
-   * The event with an outer key, or with a key of this API.
+   * Finds an event by its Seats.io key or its native key.
    *
-   * @throws ProblemException when the workspace has none
+   * @throws ProblemException if the workspace has none
    */
   EventMetadata find(Exchange exchange, String outer) {
     String workspace = exchange.credential().workspace();
@@ -143,14 +142,14 @@ public final class SeatsioEvents {
     return found;
   }
 
-  /** The event that a path names, with all that was written to it anywhere. */
+  /** Finds the path's event, and catches up with its shard's leader. */
   EventMetadata latest(Exchange exchange) {
     EventMetadata metadata = find(exchange, exchange.param("event"));
     catchUp(metadata.shard());
     return metadata;
   }
 
-  /** The same, with all that was written to its configuration. */
+  /** Like {@link #latest}, and also catches up with the event's configuration. */
   EventMetadata latestWithConfig(Exchange exchange) {
     EventMetadata event = latest(exchange);
     if (!event.shard().equals(shards.catalogue())) {
@@ -197,7 +196,7 @@ public final class SeatsioEvents {
     if (found != null) {
       return found;
     }
-    // Events that came from the trial keep its name in their keys.
+    // Events from the test workspace keep its name in their keys.
     return first(
         workspace,
         shards.catalogue().read(ShardView::workspaces).stream()
@@ -259,7 +258,6 @@ public final class SeatsioEvents {
     documents.store(workspace, inner, PaperCommand.ANY_REVISION, outer);
   }
 
-  /** Reads an event's state. */
   static <T> T read(EventMetadata metadata, BiFunction<ShardView, EventView, T> reader) {
     Optional<T> read =
         metadata
@@ -271,7 +269,7 @@ public final class SeatsioEvents {
     return read.orElseThrow(() -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).thrown());
   }
 
-  /** An event as they show one, and with the key by which a map finds it. */
+  /** An event in the Seats.io format, plus the native key that the seat map needs. */
   JsonObject document(EventMetadata metadata) {
     Outer outer = outer(metadata);
     JsonObject document =

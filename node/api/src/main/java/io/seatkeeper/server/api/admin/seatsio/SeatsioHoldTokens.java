@@ -111,7 +111,7 @@ final class SeatsioHoldTokens {
                     lease.token(), lease.workspace(), shard.logMillis() + millis, lease.buyer()))));
   }
 
-  /** A text that is no token names nothing. */
+  /** A malformed token is reported as not found. */
   private static HoldToken named(Exchange exchange) {
     try {
       return exchange.holdToken(exchange.param("token"));
@@ -121,8 +121,8 @@ final class SeatsioHoldTokens {
   }
 
   /**
-   * How long a token is to live. It ends in the middle of a second, so that its end is the same
-   * second whenever it is worked out again.
+   * The token's lifetime. It ends in the middle of a second, so that recomputing its expiry always
+   * gives the same second.
    */
   private long millis(SeatsioRequest request, int leastMinutes) {
     int minutes = request.number("expiresInMinutes", USUAL_MINUTES);

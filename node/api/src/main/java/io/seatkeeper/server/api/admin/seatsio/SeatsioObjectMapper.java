@@ -94,7 +94,7 @@ final class SeatsioObjectMapper {
     return status.equals("held") ? HELD : status;
   }
 
-  /** Empty for none: a reference that the node made up is none to the shop. */
+  /** Empty for none. References that the node generated are hidden from the shop. */
   String orderId(SeatsioObjectState state) {
     String noted = state.note(venue).orderId();
     return !noted.isEmpty() || SeatsioCommandMapper.isMadeUp(state.order()) ? noted : state.order();
@@ -159,8 +159,7 @@ final class SeatsioObjectMapper {
   }
 
   /**
-   * The engine keeps only a token's number. Texts of tokens from the map need a note to be
-   * repeated.
+   * Rebuilds a token's text from its number. Tokens from the seat map also need the note's lease.
    */
   String text(Holder holder, SeatsioObjectNote note) {
     if (asking != null && asking.lease().token() == holder.token()) {

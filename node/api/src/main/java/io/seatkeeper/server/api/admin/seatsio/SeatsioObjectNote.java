@@ -26,7 +26,6 @@ record SeatsioObjectNote(
 
   private static final String MARK = "seatsio";
 
-  /** Names a state of a seat. */
   static String about(String status, long token, String order) {
     return switch (status) {
       case "held" -> status + " " + Long.toHexString(token);
@@ -35,7 +34,9 @@ record SeatsioObjectNote(
     };
   }
 
-  /** The note in an object's extra data, if it is about a state. */
+  /**
+   * Parses an object's extra data. Returns {@link #NONE} unless it is a note for the given state.
+   */
   static SeatsioObjectNote in(String text, String about) {
     if (!text.startsWith("{\"" + MARK + "\":")) {
       return NONE;
@@ -65,7 +66,7 @@ record SeatsioObjectNote(
     return new SeatsioObjectNote(state, orderId, ticketType, data, lease, quantity);
   }
 
-  /** As extra data; empty when it says nothing. */
+  /** Empty if the note has no fields. */
   String text() {
     JsonObject json = JsonObject.of(MARK, about);
     SeatsioRequest.put(json, "orderId", orderId);

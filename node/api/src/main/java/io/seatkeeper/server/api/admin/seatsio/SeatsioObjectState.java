@@ -32,7 +32,7 @@ record SeatsioObjectState(
     List<AreaShareView> shares,
     List<AllotmentView> allotments) {
 
-  /** A token, with what it takes to write it again. */
+  /** A token, with the data needed to rebuild its text. */
   record Holder(long token, String buyer, int quantity) {}
 
   static SeatsioObjectState of(ShardView view, EventView event, int object) {
@@ -62,7 +62,6 @@ record SeatsioObjectState(
         area ? event.allotments(object) : List.of());
   }
 
-  /** An object as it is now. */
   static SeatsioObjectState of(EventMetadata event, int object) {
     return SeatsioEvents.read(event, (view, seen) -> of(view, seen, object));
   }
@@ -72,7 +71,6 @@ record SeatsioObjectState(
     return new Holder(token, known == null ? "" : known.buyer(), quantity);
   }
 
-  /** Names its state for a note. */
   String about(Venue venue) {
     return venue.areaOf(object) >= 0 ? "" : SeatsioObjectNote.about(status, token, order);
   }

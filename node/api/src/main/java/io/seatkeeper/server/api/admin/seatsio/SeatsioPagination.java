@@ -29,7 +29,7 @@ final class SeatsioPagination {
     }
   }
 
-  /** A page of items that stand by falling ids. The cursor need not be one of them. */
+  /** A page of items sorted by descending id. The cursor need not be one of them. */
   static <T> ApiResponse of(
       Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> shown) {
     Cursor cursor = Cursor.of(exchange);
@@ -81,7 +81,6 @@ final class SeatsioPagination {
     return SeatsioRequest.answer(page);
   }
 
-  /** A number in the query. */
   static long number(Exchange exchange, String name, long otherwise) {
     List<String> given = SeatsioRequest.query(exchange, name);
     if (!given.isEmpty() && !given.getFirst().matches("[0-9]{1,18}")) {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * ignored, and null counts as absent.
  */
 record SeatsioRequest(JsonObject json) {
-  /** A route below the prefix. Some clients send a body with whatever is no GET. */
+  /** A route below the prefix. Some clients send a body with every method except GET. */
   static Route route(HttpMethod method, String path, Endpoint.Blocking endpoint) {
     String template = SeatsioWire.PREFIX + path;
     Endpoint checked =
@@ -65,7 +65,6 @@ record SeatsioRequest(JsonObject json) {
     }
   }
 
-  /** A request's body. */
   static SeatsioRequest of(Exchange exchange) throws IOException {
     return of("The body", body(exchange));
   }
@@ -114,7 +113,7 @@ record SeatsioRequest(JsonObject json) {
     return Problem.of(ProblemCode.VALUE_INVALID, sentence).thrown();
   }
 
-  /** Sets a field unless there is nothing to say: some clients fail on null. */
+  /** Omits null and empty strings, because some clients fail on null. */
   static void put(JsonObject document, String name, @Nullable Object value) {
     if (value != null && !"".equals(value)) {
       document.put(name, value);
@@ -186,7 +185,7 @@ record SeatsioRequest(JsonObject json) {
     return quantities;
   }
 
-  /** Refuses what would change the meaning of a request if it were passed over. */
+  /** Rejects unsupported fields that would change the request's meaning if they were ignored. */
   void refuse(String instead, String... names) {
     for (String name : names) {
       Object value = json.getValue(name);

@@ -149,7 +149,6 @@ record SeatsioStatusChange(
     return token == null ? 0 : token.lease().token();
   }
 
-  /** The same change of what a token holds. */
   SeatsioStatusChange heldBy(HoldToken holder) {
     return new SeatsioStatusChange(
         status, holder, orderId, keepsExtraData, access, List.of(), List.of());

@@ -66,7 +66,7 @@ public final class GoLiveEndpoint {
   private static final String NAME = "move";
   private static final int TOKEN_SECRET_BYTES = 32;
 
-  /** What the keys are made of besides the trial's secret, so that each try tells the same. */
+  /** A fixed input to the key derivation, so that every retry returns the same keys. */
   private static final RequestKey FOUNDING = new RequestKey(0, 0, 0, 0);
 
   private final Shard catalogue;
@@ -82,11 +82,11 @@ public final class GoLiveEndpoint {
   private final Semaphore turn = new Semaphore(1);
 
   /**
-   * How far a move has come.
+   * The progress of going live.
    *
-   * @param asked names the request that finished it; empty until then
-   * @param copied whether halls and papers are there
-   * @param left the numbers of the trial's events that are still to go
+   * @param asked identifies the request that finished it; empty until then
+   * @param copied whether the charts and documents have been copied
+   * @param left the numbers of the test events that remain to be moved
    */
   @io.avaje.jsonb.Json
   record Progress(String asked, boolean copied, List<Integer> left) {

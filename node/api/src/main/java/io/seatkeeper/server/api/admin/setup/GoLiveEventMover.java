@@ -58,12 +58,11 @@ final class GoLiveEventMover {
     this.taxes = taxes;
   }
 
-  /** What another node has done of the move must be known here. */
+  /** Another node may have done part of the move. */
   void catchUp() {
     CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
   }
 
-  /** The numbers of a trial's events. */
   List<Integer> of(String trial) {
     return shards.ofEvents().stream()
         .flatMap(
@@ -75,7 +74,7 @@ final class GoLiveEventMover {
         .toList();
   }
 
-  /** Repeats harmlessly: a deleted event still has all that the new one is made of. */
+  /** Idempotent: the deleted event retains everything that the draft is created from. */
   void move(String trial, int number, String real) throws InterruptedException {
     Shard shard = shards.having(number);
     String key = archive.living(shard, number, EventView::key);
@@ -88,12 +87,12 @@ final class GoLiveEventMover {
     }
   }
 
-  /** The workspace's event that has a key now; 0 for none. */
+  /** Returns 0 if no event of the workspace has the key. */
   private static int numberOf(Shard shard, String workspace, String key) {
     return shard.read(view -> WorkspaceScope.of(workspace).number(view, key));
   }
 
-  /** No money of a trial is real, so nobody has to return any before the event can go. */
+  /** Test payments are not real, so refunds are only recorded before the event is deleted. */
   private void end(EventMetadata event) throws InterruptedException {
     new EventDeleter(dispatcher).pause(event);
     for (OrderView order : unsettled(event)) {

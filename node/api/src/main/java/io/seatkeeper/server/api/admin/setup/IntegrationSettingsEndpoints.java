@@ -123,7 +123,7 @@ final class IntegrationSettingsEndpoints {
             + " password again.");
     requireUnfixed(mailServer.isFixed(), "mail");
     if (mailServer.pages().isEmpty()) {
-      // Mails have links: they lead to where the owner is, until somebody says otherwise.
+      // Links in emails default to this request's origin.
       keep(
           exchange,
           store.address,
@@ -133,7 +133,7 @@ final class IntegrationSettingsEndpoints {
     return keepMail(exchange, account);
   }
 
-  /** The password is sent to nobody but the server that it was given for, and no less privately. */
+  /** Reuses the stored password only for the same server, user and encryption. */
   private @Nullable String passwordFor(MailAccount wanted) {
     MailAccount kept = store.shared(store.mail, IntegrationSettingsStore.MAIL).record();
     boolean same =
@@ -184,7 +184,7 @@ final class IntegrationSettingsEndpoints {
         address != null,
         "/address",
         "Enter only the site's host name, such as tickets.example.org.");
-    // Who names what the configuration names asks for another try.
+    // Sending the configured name retries the certificate request.
     boolean again = typed.wantsCertificate() && acme.name().equals(address);
     requireUnfixed(!again && !acme.name().isEmpty(), "https");
     requireUnfixed(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
@@ -196,7 +196,7 @@ final class IntegrationSettingsEndpoints {
         new WebAddress(Objects.requireNonNull(address), typed.certificate()));
   }
 
-  /** This node uses it before it answers; the others do within a second. */
+  /** This node applies the setting before it responds; the others do within a second. */
   private <T extends Record> ApiResponse keep(
       Exchange exchange, DocumentStore<T> folder, String name, T record)
       throws InterruptedException {

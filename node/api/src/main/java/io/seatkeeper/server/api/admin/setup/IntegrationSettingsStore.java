@@ -97,7 +97,9 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     mailServer.restrictTo(this::maySendMail);
   }
 
-  /** Read each time, so that the trial loses the mail server at the moment of going live. */
+  /**
+   * Read each time, so that the test workspace loses the mail server at the moment of going live.
+   */
   private boolean maySendMail(String workspace) {
     return workspaces().stream()
         .filter(each -> each.mode() == Mode.LIVE)
@@ -110,7 +112,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     return catalogue.read(ShardView::workspaces);
   }
 
-  /** The paper that holds for all nodes. */
+  /** Reads a cluster-wide setting. The live workspace's document takes precedence. */
   <T extends Record> Kept<T> shared(DocumentStore<T> folder, String name) {
     return workspaces().stream()
         .sorted(Comparator.comparing(workspace -> workspace.mode() != Mode.LIVE))
@@ -120,7 +122,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
         .orElseGet(() -> folder.of("", name));
   }
 
-  /** Has this node use what is kept now. */
+  /** Applies the stored settings on this node. */
   synchronized void refresh() {
     String pages = pages();
     MailAccount account = shared(mail, MAIL).record();
@@ -155,9 +157,9 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   }
 
   /**
-   * Keys as they were pasted.
+   * Parses pasted keys.
    *
-   * @throws IllegalArgumentException when they are none, in words for who pasted them
+   * @throws IllegalArgumentException with a message for the user if they are invalid
    */
   static StripeKeys stripeKeys(CardKeys keys) {
     String webhook = text(keys.webhook()).strip();
@@ -184,7 +186,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     return Objects.requireNonNullElse(text, "");
   }
 
-  /** Where buyers open the pages; empty where nobody has said it. */
+  /** The public origin of the pages; empty if it is not set. */
   private String pages() {
     String name = wish().name();
     if (!name.isEmpty()) {

@@ -18,7 +18,7 @@ public final class RestoredConnections {
 
   private RestoredConnections() {}
 
-  /** The documents whose secrets were removed or replaced later, each with its name for people. */
+  /** Maps the documents whose secrets were later removed or replaced to their display names. */
   public static Map<String, String> withdrawn(
       ShardView restored, ShardView later, String workspace) {
     Map<String, String> withdrawn = new TreeMap<>();

@@ -15,7 +15,6 @@ public final class SetupBodies {
 
   private SetupBodies() {}
 
-  /** A mail server. */
   @Json
   @ApiDoc
   public record MailAccount(
@@ -67,7 +66,7 @@ public final class SetupBodies {
     }
   }
 
-  /** Where buyers open the pages. */
+  /** The public address of the pages. */
   @Json
   @ApiDoc
   public record WebAddress(
@@ -87,7 +86,6 @@ public final class SetupBodies {
     }
   }
 
-  /** A mail to try the server with. */
   @Json
   @ApiDoc
   public record TestMail(
@@ -95,7 +93,6 @@ public final class SetupBodies {
       @ApiDoc("The email's language; defaults to English.") @FieldLimits(language = true)
           @Nullable String language) {}
 
-  /** A payment to try the keys with. */
   @Json
   @ApiDoc("The amount is authorised and voided immediately; nothing is captured.")
   public record TestPayment(
@@ -114,7 +111,7 @@ public final class SetupBodies {
     }
   }
 
-  /** What came of a test. */
+  /** The result of a test email or payment. */
   @Json
   @ResponseSchema
   public record Tried(
@@ -126,7 +123,6 @@ public final class SetupBodies {
       @ApiDoc("The remote service's message, in English; may be empty.") String detail,
       @ApiDoc("The secret for the provider's script.") @Nullable String approval) {}
 
-  /** How the nodes reach the world. */
   @Json
   @ResponseSchema
   public record Connections(
@@ -137,14 +133,13 @@ public final class SetupBodies {
       @ApiDoc("Whether this test workspace has started going live and must finish.")
           boolean moving) {}
 
-  /** How mail is sent. */
   @Json
   @ResponseSchema
   public record MailState(
       @ApiDoc(BY) @FieldLimits(words = {"nobody", "owner", "configuration"}) String setBy,
       @ApiDoc("The account, without its password.") @Nullable MailAccount account) {}
 
-  /** How cards are taken in the workspace that asks. */
+  /** The card settings of the caller's workspace. */
   @Json
   @ResponseSchema
   public record CardState(
@@ -152,7 +147,6 @@ public final class SetupBodies {
       @ApiDoc("The publishable key.") @Nullable String publishable,
       @ApiDoc("The URL from which pages load the provider's form.") @Nullable String script) {}
 
-  /** Where buyers open the pages. */
   @Json
   @ResponseSchema
   public record AddressState(
@@ -170,7 +164,7 @@ public final class SetupBodies {
           @Nullable String fault,
       @ApiDoc("Details of that error, in English.") @Nullable String detail) {}
 
-  /** The wish to sell for real. */
+  /** A request to go live. */
   @Json
   @ApiDoc
   public record RealStart(
@@ -179,7 +173,6 @@ public final class SetupBodies {
                   + " drafts in the live workspace.")
           boolean endTrial) {}
 
-  /** The workspace for real sales. */
   @Json
   @ResponseSchema
   public record RealWorkspace(

@@ -21,7 +21,7 @@ public final class SetupFeature extends ApiFeature {
   private final CertificateRenewer certificates;
 
   /**
-   * @param keys is told of the real workspace
+   * @param keys refreshed after going live
    */
   public SetupFeature(
       ApiContext context,

@@ -43,7 +43,7 @@ public final class RestoredStaff {
   /**
    * Compares two states of the catalogue.
    *
-   * @param notices is told what the operator must know
+   * @param notices receives messages for the operator
    */
   public RestoredStaff(
       ShardView restored, ShardView end, long pointMillis, Consumer<String> notices) {

@@ -15,7 +15,6 @@ public final class StaffBodies {
 
   private StaffBodies() {}
 
-  /** A person to invite. */
   @Json
   @ApiDoc
   public record NewStaffMember(
@@ -36,7 +35,6 @@ public final class StaffBodies {
       @ApiDoc("The new role.") @FieldLimits(words = {"door", "reader", "box-office", "owner"})
           String role) {}
 
-  /** A request for a new invitation. */
   @Json
   @ApiDoc
   public record Reinvitation(
@@ -57,7 +55,6 @@ public final class StaffBodies {
                   + " yourself.")
           boolean mailed) {}
 
-  /** A staff account. */
   @Json
   @ResponseSchema
   public record StaffMember(
@@ -80,7 +77,6 @@ public final class StaffBodies {
     }
   }
 
-  /** All staff accounts. */
   @Json
   @ResponseSchema
   public record StaffMembers(@ApiDoc("The accounts, by name.") List<StaffMember> items) {}

@@ -47,7 +47,7 @@ final class StaffEmails {
     this.texts = texts;
   }
 
-  /** The page that sets a password. Behind the hash, the token reaches no log. */
+  /** The URL that sets a password. The token is in the fragment, so it reaches no log. */
   static String link(String origin, String token) {
     return origin + "/admin#password=" + token;
   }

@@ -151,7 +151,7 @@ public final class StaffLogin {
   }
 
   /**
-   * The result is stored before it is told, so concurrent guesses cannot both count as the first.
+   * Stores the result before responding, so that concurrent guesses cannot both count as the first.
    */
   private void requireSecondFactor(Stored stored, @Nullable String code)
       throws InterruptedException {
