@@ -76,12 +76,12 @@ public final class SessionEndpoints {
       StaffLogin staff,
       TrustedProxies proxies,
       TimeSource time) {
-    this.staff = staff;
-    this.time = time;
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
     this.keys = keys;
+    this.staff = staff;
     this.proxies = proxies;
+    this.time = time;
   }
 
   public List<Route> routes() {

@@ -54,8 +54,8 @@ final class Alertmanager implements AutoCloseable {
    * @param address null if none is configured
    */
   Alertmanager(@Nullable URI address, TimeSource time) {
-    this.time = time;
     this.address = address;
+    this.time = time;
   }
 
   /** Returns the firing alerts from the last successful fetch. */

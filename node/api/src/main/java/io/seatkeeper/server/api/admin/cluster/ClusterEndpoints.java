@@ -65,11 +65,11 @@ public final class ClusterEndpoints implements AutoCloseable {
       @Nullable URI alertmanager,
       AtomicBoolean aloneDrains,
       TimeSource time) {
-    this.time = time;
     this.reporter = reporter;
+    this.aloneDrains = aloneDrains;
+    this.time = time;
     this.clusterAdminClient =
         reporter.node().cluster().map(ClusterParticipant::operator).orElse(null);
-    this.aloneDrains = aloneDrains;
     this.state = new ClusterState(reporter, clusterAdminClient, time);
     this.clusterCommandRates = new ClusterCommandRates(rates, ownName(), clusterAdminClient);
     this.alertmanager = new Alertmanager(alertmanager, time);

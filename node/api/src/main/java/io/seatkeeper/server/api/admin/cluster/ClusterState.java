@@ -55,9 +55,9 @@ final class ClusterState {
    */
   ClusterState(
       NodeReporter reporter, @Nullable ClusterAdminClient clusterAdminClient, TimeSource time) {
-    this.time = time;
     this.reporter = reporter;
     this.clusterAdminClient = clusterAdminClient;
+    this.time = time;
   }
 
   /** A node and its last reported replicas. */

@@ -65,12 +65,12 @@ public final class DeletionEndpoints {
       EventDetailsStore shows,
       DeletedEventDocuments documents,
       TimeSource time) {
-    this.time = time;
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
     this.shows = shows;
     this.documents = documents;
+    this.time = time;
     this.deleter = new EventDeleter(dispatcher);
   }
 

@@ -69,18 +69,18 @@ public final class EventDetailsEndpoints {
       EventCopier copier,
       ResalePolicy resale,
       TimeSource time) {
-    this.checkoutSettings = checkoutSettings;
-    this.onlineSale = onlineSale;
-    this.resale = resale;
-    this.sellers = sellers;
-    this.time = time;
     this.events = events;
     this.book = book;
     this.calledOff = calledOff;
     this.pictures = pictures;
     this.profiles = profiles;
     this.board = board;
+    this.checkoutSettings = checkoutSettings;
+    this.onlineSale = onlineSale;
+    this.sellers = sellers;
     this.copier = copier;
+    this.resale = resale;
+    this.time = time;
   }
 
   public List<Route> routes() {

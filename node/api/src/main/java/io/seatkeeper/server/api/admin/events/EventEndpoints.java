@@ -75,15 +75,15 @@ public final class EventEndpoints {
       DocumentStore<AskedOfBuyers> asked,
       EventDetailsStore eventDetails,
       EventCancellationStore cancellations) {
-    this.eventDetails = eventDetails;
-    this.cancellations = cancellations;
-    this.documents = documents;
-    this.asked = asked;
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
     this.setups = setups;
     this.detector = detector;
+    this.documents = documents;
+    this.asked = asked;
+    this.eventDetails = eventDetails;
+    this.cancellations = cancellations;
     this.assigner = new EventShardAssigner(shards, events, dispatcher, setups);
     this.updater = new EventChartUpdater(shards, dispatcher, setups);
   }

@@ -54,11 +54,11 @@ public final class EventStatisticsEndpoint {
       MetricRegistry metricRegistry,
       IntUnaryOperator watchers,
       TimeSource time) {
-    this.time = time;
-    this.eventRevenue = new EventRevenue(time);
     this.events = events;
     this.metricRegistry = metricRegistry;
     this.watchers = watchers;
+    this.time = time;
+    this.eventRevenue = new EventRevenue(time);
   }
 
   public List<Route> routes() {

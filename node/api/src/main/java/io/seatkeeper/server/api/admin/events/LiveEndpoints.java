@@ -46,10 +46,10 @@ public final class LiveEndpoints {
    */
   public LiveEndpoints(
       EncodedSeatMapCache cache, LiveFeed feed, Executor executor, TimeSource time) {
-    this.time = time;
     this.cache = cache;
     this.feed = feed;
     this.executor = executor;
+    this.time = time;
   }
 
   public List<Route> routes() {

@@ -52,11 +52,11 @@ public final class RebookingOptions {
       EventDetailsStore shows,
       EventCancellationStore calledOff,
       TimeSource time) {
-    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.shows = shows;
     this.calledOff = calledOff;
+    this.time = time;
   }
 
   /** What a shard knows of such an event. */

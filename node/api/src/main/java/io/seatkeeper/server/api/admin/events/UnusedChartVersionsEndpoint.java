@@ -34,9 +34,9 @@ final class UnusedChartVersionsEndpoint {
 
   UnusedChartVersionsEndpoint(
       ShardRouter shards, CommandDispatcher dispatcher, ReceiptWordingArchive wordingArchive) {
-    this.wordingArchive = wordingArchive;
     this.shards = shards;
     this.dispatcher = dispatcher;
+    this.wordingArchive = wordingArchive;
   }
 
   Route route() {

@@ -38,10 +38,10 @@ public final class NodeEndpoints {
       MetricRegistry metricRegistry,
       NodeCondition condition,
       Restores restores) {
-    this.restores = restores;
     this.shards = shards;
-    this.condition = condition;
     this.metricRegistry = metricRegistry;
+    this.condition = condition;
+    this.restores = restores;
   }
 
   public List<Route> routes() {

@@ -70,9 +70,9 @@ final class GuestBooker {
       OrderOperations operations,
       BuyerRetentionPolicy times,
       NotificationService service) {
-    this.time = time;
-    this.dispatcher = dispatcher;
     this.people = people;
+    this.dispatcher = dispatcher;
+    this.time = time;
     this.orders = orders;
     this.operations = operations;
     this.times = times;

@@ -93,11 +93,11 @@ final class GuestListImportEndpoint {
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
+    this.service = service;
     this.barcodes = barcodes;
+    this.importLimiter = importLimiter;
     this.booker =
         new GuestBooker(personalData, dispatcher, time, orders, operations, retention, service);
-    this.service = service;
-    this.importLimiter = importLimiter;
   }
 
   Route route(String path) {

@@ -107,12 +107,12 @@ final class MemberCodeReader {
       Map<String, String> used,
       ListImportReport report,
       TimeSource time) {
-    this.time = time;
-    this.used = used;
     this.list = list;
     this.zone = zone;
     this.usualUses = usualUses;
+    this.used = used;
     this.report = report;
+    this.time = time;
     this.parser =
         new ListDateParser(
             list.lines().stream()

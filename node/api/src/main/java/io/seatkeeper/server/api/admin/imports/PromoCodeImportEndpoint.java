@@ -58,13 +58,13 @@ final class PromoCodeImportEndpoint {
       EventDetailsStore shows,
       BuyerRetentionPolicy policy,
       ImportLimiter importLimiter) {
-    this.time = time;
     this.events = events;
-    this.codeHolderStore = new PromoCodeHolderStore(personalData);
+    this.time = time;
     this.store = store;
     this.shows = shows;
     this.policy = policy;
     this.importLimiter = importLimiter;
+    this.codeHolderStore = new PromoCodeHolderStore(personalData);
   }
 
   Route route(String path) {

@@ -57,10 +57,10 @@ final class PendingSales {
     this.events = events;
     this.restores = restores;
     this.dispatcher = dispatcher;
+    this.orders = orders;
     this.notifications = notifications;
     this.abandonedMails = abandonedMails;
     this.store = restores.laterSales();
-    this.orders = orders;
   }
 
   ReconciliationResult decide(String workspace, ReconciliationRequest request)

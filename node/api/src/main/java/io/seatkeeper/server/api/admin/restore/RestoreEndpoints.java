@@ -46,8 +46,8 @@ final class RestoreEndpoints {
   RestoreEndpoints(
       Shard catalogue, Restores restores, CommandDispatcher dispatcher, PendingSales pending) {
     this.catalogue = catalogue;
-    this.dispatcher = dispatcher;
     this.restores = restores;
+    this.dispatcher = dispatcher;
     this.pending = pending;
   }
 

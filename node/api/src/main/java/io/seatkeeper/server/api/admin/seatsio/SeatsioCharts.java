@@ -51,12 +51,12 @@ final class SeatsioCharts {
       ChartEndpoints chartEndpoints,
       DraftDrawingStore drawings,
       ChartDetailsStore chartDetails) {
+    this.events = events;
+    this.configs = configs;
     this.chartEndpoints = chartEndpoints;
     this.drawings = drawings;
     this.chartDetails = chartDetails;
-    this.configs = configs;
     this.catalogue = shards.catalogue();
-    this.events = events;
     this.eventChartUpdater = new EventChartUpdater(shards, dispatcher, setups);
   }
 

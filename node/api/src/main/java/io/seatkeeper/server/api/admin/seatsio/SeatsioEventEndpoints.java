@@ -72,8 +72,8 @@ final class SeatsioEventEndpoints {
     this.setups = setups;
     this.eventDirectory = eventDirectory;
     this.dispatcher = dispatcher;
-    this.configs = configs;
     this.events = events;
+    this.configs = configs;
     this.documents = documents;
     this.assigner = new EventShardAssigner(shards, eventDirectory, dispatcher, setups);
   }

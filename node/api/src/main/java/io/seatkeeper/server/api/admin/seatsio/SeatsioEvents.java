@@ -96,10 +96,10 @@ public final class SeatsioEvents {
       DocumentStores stores,
       SeatsioConfigStore configs,
       ChartDetailsStore details) {
-    this.configs = configs;
-    this.details = details;
     this.shards = shards;
     this.events = events;
+    this.configs = configs;
+    this.details = details;
     this.documents = stores.of(KIND);
   }
 

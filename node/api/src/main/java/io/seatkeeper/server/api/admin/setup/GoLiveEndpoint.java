@@ -111,10 +111,10 @@ public final class GoLiveEndpoint {
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.dispatcher = dispatcher;
-    this.kinds = kinds;
     this.keys = keys;
     this.mover = mover;
     this.webhooks = webhooks;
+    this.kinds = kinds;
     this.progress = stores.of(PROGRESS);
   }
 

@@ -47,14 +47,14 @@ final class GoLiveEventMover {
       OrderService orders,
       OrderOperations operations,
       TaxStore taxes) {
-    this.orders = orders;
-    this.operations = operations;
-    this.copier = copier;
-    this.deletedDocuments = deletedDocuments;
     this.shards = shards;
     this.eventDirectory = eventDirectory;
     this.archive = archive;
     this.dispatcher = dispatcher;
+    this.copier = copier;
+    this.deletedDocuments = deletedDocuments;
+    this.orders = orders;
+    this.operations = operations;
     this.taxes = taxes;
   }
 

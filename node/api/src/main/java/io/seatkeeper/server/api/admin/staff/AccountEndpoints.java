@@ -47,11 +47,11 @@ final class AccountEndpoints {
       OrganiserProfileStore profiles,
       ApiKeyCache keys,
       TimeSource time) {
-    this.keys = keys;
     this.store = store;
     this.login = login;
     this.emails = emails;
     this.profiles = profiles;
+    this.keys = keys;
     this.time = time;
   }
 

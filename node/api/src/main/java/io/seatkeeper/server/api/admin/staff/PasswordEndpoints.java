@@ -35,11 +35,11 @@ final class PasswordEndpoints {
 
   PasswordEndpoints(
       StaffStore store, StaffLogin login, StaffEmails emails, TimeSource time, MailGuard guard) {
-    this.guard = guard;
     this.store = store;
     this.login = login;
     this.emails = emails;
     this.time = time;
+    this.guard = guard;
   }
 
   List<Route> routes() {

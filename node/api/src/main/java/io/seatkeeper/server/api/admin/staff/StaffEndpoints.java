@@ -58,9 +58,9 @@ final class StaffEndpoints {
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.time = time;
-    this.keys = keys;
     this.store = store;
     this.emails = emails;
+    this.keys = keys;
   }
 
   List<Route> routes() {

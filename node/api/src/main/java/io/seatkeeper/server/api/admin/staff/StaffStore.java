@@ -55,8 +55,8 @@ public final class StaffStore {
       TimeSource time,
       ApiKeyCache keys) {
     this.catalogue = catalogue;
-    this.time = time;
     this.people = people;
+    this.time = time;
     this.keys = keys;
     this.grants = stores.of(StaffGrants.KIND);
   }
