@@ -59,7 +59,6 @@ public final class RebookingOptions {
     this.time = time;
   }
 
-  /** What a shard knows of such an event. */
   private record Seen(
       String key, String name, String group, boolean here, boolean stopped, String currency) {
     static Seen of(EventView event, boolean here) {
