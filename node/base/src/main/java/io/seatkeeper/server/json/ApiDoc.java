@@ -9,13 +9,13 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.TYPE})
 public @interface ApiDoc {
-  /** What it is; empty for nothing. */
+  /** The description; empty for none. */
   String value() default "";
 
-  /** What each string of a list is. */
+  /** The description of each string in a list. */
   String each() default "";
 
-  /** The format of an answer's string, such as {@code date-time}; empty for none. */
+  /** The format of a response's string, such as {@code date-time}; empty for none. */
   String format() default "";
 
   /** The name of a body's schema, where it is not the record's own. */

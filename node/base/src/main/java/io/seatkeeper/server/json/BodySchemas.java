@@ -64,7 +64,6 @@ public final class BodySchemas {
         : ResponseSchemas.of(type, responseSchema.value(), responseSchema.nulls());
   }
 
-  /** What the schema of a record is called. */
   public static String name(Class<?> type) {
     ApiDoc says = type.getAnnotation(ApiDoc.class);
     ResponseSchema responseSchema = answered(type);

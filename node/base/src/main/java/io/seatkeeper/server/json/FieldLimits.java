@@ -9,19 +9,17 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface FieldLimits {
-  /** The longest string a request carries anywhere. */
   int MAX_CHARACTERS = 4096;
 
-  /** The longest list a request carries anywhere. */
   int MAX_ITEMS = 10_000;
 
-  /** The least value, length or size. */
+  /** The minimum value, length or size. */
   long least() default 0;
 
-  /** The greatest value, length or size. */
+  /** The maximum value, length or size. */
   long most() default Long.MAX_VALUE;
 
-  /** Whether a list that is too long is left to whoever takes it, who has a refusal of its own. */
+  /** Whether an oversized list passes validation, to be rejected later with a specific error. */
   boolean later() default false;
 
   /** The greatest length of a string in the list. */

@@ -7,24 +7,22 @@ public final class InvalidJsonException extends RuntimeException {
   private final Kind kind;
   private final String pointer;
 
-  /** A fault at a place in the body. */
   public InvalidJsonException(Kind kind, String pointer, String message) {
     super(message, null, false, false);
     this.kind = kind;
     this.pointer = pointer;
   }
 
-  /** What is wrong with the body. */
   public Kind kind() {
     return kind;
   }
 
-  /** Where, as a JSON pointer (RFC 6901); empty for the whole body. */
+  /** The error's location as a JSON pointer (RFC 6901); empty for the whole body. */
   public String pointer() {
     return pointer;
   }
 
-  /** The sorts of faults, each with its own code on the wire. */
+  /** The kinds of error. Their names are the API's problem codes. */
   public enum Kind {
     BODY_EMPTY,
     JSON_MALFORMED,

@@ -28,7 +28,6 @@ public final class Json {
 
   private Json() {}
 
-  /** The codec of a record. */
   public static <T> JsonType<T> type(Class<T> type) {
     return JSONB.type(type);
   }

@@ -19,20 +19,18 @@ public final class JsonBody<T extends Record> {
     this.record = record;
   }
 
-  /** The reader of a record's JSON form. */
   public static <T extends Record> JsonBody<T> of(Class<T> record) {
     return new JsonBody<>(record);
   }
 
-  /** What bodies must look like. */
   public JsonShape.Fields shape() {
     return shape;
   }
 
   /**
-   * The record that {@code body} stands for.
+   * Validates and parses a body.
    *
-   * @throws InvalidJsonException when it stands for none
+   * @throws InvalidJsonException if it is invalid
    */
   public T read(byte[] body) {
     byte[] json = JsonEncoding.toUtf8(body);

@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface JsonShape {
 
   /**
-   * A string.
+   * A string, with its length limits in UTF-16 units.
    *
-   * @param least UTF-16 units at least
-   * @param most UTF-16 units at most
    * @param words the only strings allowed; empty for any
    */
   record Text(int least, int most, List<String> words) implements JsonShape {}
@@ -23,14 +21,13 @@ public sealed interface JsonShape {
   /** A whole number in bounds, both inclusive. */
   record Whole(long least, long most) implements JsonShape {}
 
-  /** {@code true} or {@code false}. */
   record Flag() implements JsonShape {}
 
   /**
    * An array with a bounded number of items.
    *
-   * @param read how many get through the check of the body: {@code most}, or more that are refused
-   *     later
+   * @param read the size up to which it passes validation; above the maximum if the excess is
+   *     rejected later
    */
   record Items(JsonShape item, int least, int most, int read) implements JsonShape {}
 

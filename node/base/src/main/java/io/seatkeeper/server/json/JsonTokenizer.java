@@ -13,7 +13,7 @@ final class JsonTokenizer {
     this.json = json;
   }
 
-  /** What is wrong with the text itself. */
+  /** A syntax or encoding error, not yet located by a JSON pointer. */
   static final class TextFault extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -87,7 +87,6 @@ final class JsonTokenizer {
     skipSpace();
   }
 
-  /** Takes a field's name. */
   String name() {
     skipSpace();
     if (peek() != '"') {
@@ -103,7 +102,6 @@ final class JsonTokenizer {
     return decode(start);
   }
 
-  /** Whether {@code word} stands here. */
   boolean startsWith(String word) {
     int before = position;
     boolean found = skipWord(word);

@@ -36,9 +36,9 @@ public final class JsonValidator {
   }
 
   /**
-   * Returns when {@code json} has the shape and nothing besides.
+   * Checks that {@code json} has the shape and no trailing content.
    *
-   * @throws InvalidJsonException at the first fault
+   * @throws InvalidJsonException at the first error
    */
   public static void check(byte[] json, JsonShape shape) {
     JsonValidator validator = new JsonValidator(json);

@@ -12,12 +12,12 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface ResponseSchema {
-  /** What it is; empty for nothing. */
+  /** The description; empty for none. */
   String value() default "";
 
   /** The name of its schema, where it is not the record's own. */
   String as() default "";
 
-  /** Whether it is written with what is null, which answers leave out otherwise. */
+  /** Whether null fields are written; responses omit them by default. */
   boolean nulls() default false;
 }

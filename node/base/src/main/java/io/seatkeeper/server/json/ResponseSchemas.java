@@ -14,10 +14,10 @@ final class ResponseSchemas {
   private ResponseSchemas() {}
 
   /**
-   * The schema of a record.
+   * Returns the schema of a record.
    *
-   * @param what says what it is; empty for nothing
-   * @param nulls whether it is written with what is null
+   * @param what empty for no description
+   * @param nulls whether null fields are written
    */
   static Map<String, Object> of(Class<? extends Record> type, String what, boolean nulls) {
     Map<String, Object> properties = new LinkedHashMap<>();

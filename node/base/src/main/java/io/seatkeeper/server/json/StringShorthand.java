@@ -12,6 +12,6 @@ public @interface StringShorthand {
   /** The longest string that may stand for the record, in UTF-16 units. */
   int most();
 
-  /** What the API's description says of the string. */
+  /** The OpenAPI description of the string. */
   String says();
 }

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /** A CIDR range of IP addresses. */
 public record CidrRange(InetAddress address, int bits) {
   /**
-   * An address, or a network of them: {@code 10.0.0.5}, {@code 10.0.0.0/8}, {@code ::1}.
+   * Parses an address or a network: {@code 10.0.0.5}, {@code 10.0.0.0/8}, {@code ::1}.
    *
-   * @throws IllegalArgumentException with a sentence that says what is wrong and how it is right
+   * @throws IllegalArgumentException with a message for the operator
    */
   public static CidrRange of(String text) {
     int slash = text.indexOf('/');
@@ -25,7 +25,7 @@ public record CidrRange(InetAddress address, int bits) {
     return new CidrRange(address, bits);
   }
 
-  /** Java would read 10.1 as 10.0.0.1: nobody means that. */
+  /** Returns null if invalid. Rejects short forms such as 10.1, which Java reads as 10.0.0.1. */
   public static @Nullable InetAddress parsed(String text) {
     int zone = text.indexOf('%');
     if (text.indexOf(':') < 0 && text.chars().filter(each -> each == '.').count() != 3) {

@@ -13,18 +13,16 @@ public record ListSample(
         List<String> columns,
     @ApiDoc("The first rows, including headers.") List<Line> lines) {
 
-  /** A line, by the number that a spreadsheet has for it. */
+  /** A row, with its number in the spreadsheet. */
   @Json
   public record Line(
       @ApiDoc("The row number, starting at 1.") int number,
       @ApiDoc("The text of each cell.") List<String> cells) {
-    /** Keeps its own list. */
     public Line {
       cells = List.copyOf(cells);
     }
   }
 
-  /** Keeps its own lists. */
   public ListSample {
     columns = List.copyOf(columns);
     lines = List.copyOf(lines);

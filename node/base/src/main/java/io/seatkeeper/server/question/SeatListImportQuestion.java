@@ -22,19 +22,19 @@ public record SeatListImportQuestion(
     List<Integer> about,
     List<Choice> choices,
     ListSample list) {
-  /** What can be unclear. The names are on the wire and never change. */
+  /** The kinds of ambiguity. The names are part of the API and never change. */
   public enum Code {
     /** Its letters read differently in several code pages. */
     ENCODING,
     /** Several sheets of the workbook have seats. */
     SHEET,
-    /** No line says what the columns are. */
+    /** There is no header row. */
     NO_HEADERS,
     /** A column may have the row or the section. */
     ROW_OR_SECTION,
     /** Two columns are called the same thing. */
     TWO_COLUMNS,
-    /** Seats are there twice, unless a column that nobody knows has their section. */
+    /** Seats are duplicated, unless an unrecognised column holds their section. */
     MISSING_SECTION,
     /** A number may be the name of one seat, or how many there are. */
     NAME_OR_COUNT,
@@ -57,15 +57,13 @@ public record SeatListImportQuestion(
   }
 
   /**
-   * One of the values.
+   * A possible value of the option.
    *
-   * @param value what the option takes
-   * @param example how the list reads with it; empty when the value says it
+   * @param example how the list reads with it; empty if the value is self-explanatory
    */
   @Json
   public record Choice(String value, String example) {}
 
-  /** Keeps its own lists. */
   public SeatListImportQuestion {
     about = List.copyOf(about);
     choices = List.copyOf(choices);

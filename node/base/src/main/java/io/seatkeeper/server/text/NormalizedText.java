@@ -15,14 +15,12 @@ public final class NormalizedText {
 
   private NormalizedText() {}
 
-  /**
-   * A text as it was meant: what is copied from contacts or pages brings marks that nobody sees.
-   */
+  /** Strips surrounding whitespace and the invisible characters that pasted text often contains. */
   public static String clean(String typed) {
     return UNSEEN.matcher(typed).replaceAll("").strip();
   }
 
-  /** Whether a text has something in it that no line of writing has. */
+  /** Whether a text contains non-printing characters other than joiners. */
   public static boolean hasControls(String text) {
     return CONTROL.matcher(text).find();
   }
@@ -60,15 +58,13 @@ public final class NormalizedText {
     return folded.toString();
   }
 
-  /** By way of small letters, because there is a capital ß; an I has no dot in any language. */
+  /** Converts via lower case, because there is a capital ß, and drops the dot of a dotted I. */
   private static String capitals(String text) {
     String small = text.toLowerCase(Locale.ROOT).replace("i\u0307", "i");
     return Normalizer.normalize(small.toUpperCase(Locale.ROOT), Form.NFKC);
   }
 
-  /**
-   * What a character looks like: phones and word processors choose dashes and quotes themselves.
-   */
+  /** Maps the dashes and quotes that phones and word processors substitute to ASCII. */
   private static int seen(int character) {
     return switch (character) {
       case '\u2212', '\u2043', '\u02D7' -> '-';

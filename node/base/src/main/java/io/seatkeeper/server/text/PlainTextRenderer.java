@@ -12,7 +12,7 @@ public final class PlainTextRenderer {
 
   private PlainTextRenderer() {}
 
-  /** Without the marks that {@code marked-text.js} reads; a link's address follows its words. */
+  /** Removes the markup that {@code marked-text.js} reads; a link's URL follows its text. */
   public static String of(String marked) {
     String linked = LINK.matcher(marked).replaceAll("$1 ($2)");
     return HEADING.matcher(STRESS.matcher(linked).replaceAll("$2")).replaceAll("");

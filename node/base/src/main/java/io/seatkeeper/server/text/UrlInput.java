@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class UrlInput {
   private UrlInput() {}
 
-  /** A site's address without the slash at its end; null for anything with more in it. */
+  /** Returns the origin without a trailing slash; null unless the URL is just an origin. */
   public static @Nullable String origin(String address) {
     if (!isPage(address)) {
       return null;
@@ -22,7 +22,7 @@ public final class UrlInput {
     return plain ? address.replaceFirst("/$", "") : null;
   }
 
-  /** Whether a browser can open it. */
+  /** Whether it is an HTTP or HTTPS URL with a host. */
   public static boolean isPage(String address) {
     try {
       URI uri = new URI(address);

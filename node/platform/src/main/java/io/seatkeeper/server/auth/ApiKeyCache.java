@@ -30,10 +30,8 @@ import org.jspecify.annotations.Nullable;
  * the cache's owner refreshes it several times a second.
  */
 public final class ApiKeyCache {
-  /** How long a session lasts. */
   public static final Duration SESSION = Duration.ofHours(12);
 
-  /** What the key of whoever runs a node is called. */
   private static final String OPERATOR = "operator";
 
   private static final int NONCE_BYTES = 16;
@@ -60,10 +58,9 @@ public final class ApiKeyCache {
   }
 
   /**
-   * What follows from it.
+   * The lookup tables derived from the state at a log index.
    *
-   * @param byHash the credentials by the hash of their key
-   * @param issuers how links name each secret credential, by its hash
+   * @param issuers the name of each secret credential in the links it issues, by its hash
    */
   private record Ring(
       long index,
@@ -77,7 +74,7 @@ public final class ApiKeyCache {
   }
 
   /**
-   * A ring over a state.
+   * Creates a cache without staff grants, revoked sessions or an operator key.
    *
    * @param workspaces reads all workspaces; may block
    * @param stateIndex the log index of the state, cheap
@@ -87,10 +84,11 @@ public final class ApiKeyCache {
   }
 
   /**
-   * The same with a secret key for whoever runs this node.
+   * Creates a cache.
    *
    * @param documents reads {@link #documents(ShardView)}; may block
-   * @param operatorKey opens the {@linkplain #leading leading} workspace, here only; null for none
+   * @param operatorKey a secret key for the {@linkplain #leading primary} workspace, valid only on
+   *     this node; null for none
    * @param pageSells whether the built-in page sells in workspaces of a mode
    */
   public ApiKeyCache(
@@ -106,7 +104,7 @@ public final class ApiKeyCache {
     this.operatorKeyHash = operatorKey == null ? null : WorkspaceKeys.hash(operatorKey);
   }
 
-  /** The credential of a key, if it is known already; does not block. */
+  /** Returns null on a cache miss; does not block. */
   public @Nullable Credential known(String key) {
     String hash = WorkspaceKeys.hash(key);
     Credential found = ring.byHash.get(hash);
@@ -129,7 +127,7 @@ public final class ApiKeyCache {
     return ring.byHash.get(grant.keyHash(workspace));
   }
 
-  /** A session of who has shown a secret key, from now on. */
+  /** Starts a session. The credential must be that of a secret key. */
   public Session begin(Credential credential, SecureRandom random, long wallMillis) {
     if (!credential.secret()) {
       throw new IllegalArgumentException("only a secret key can start a session");
@@ -139,7 +137,7 @@ public final class ApiKeyCache {
     return ring.sessions.begin(credential, nonce, wallMillis + SESSION.toMillis());
   }
 
-  /** The session that a cookie holds, if it is one of those here and not over; does not block. */
+  /** Returns a cookie's session; null if it is invalid or has ended. Does not block. */
   public @Nullable Session session(String text, long wallMillis) {
     return ring.sessions.open(text, wallMillis);
   }
@@ -159,7 +157,7 @@ public final class ApiKeyCache {
     return stateIndex.getAsLong() > ring.index;
   }
 
-  /** Reads the workspaces again, unless somebody has just done so; may block. */
+  /** Reloads the keys if the state has advanced; may block. */
   public synchronized void refresh() {
     long index = stateIndex.getAsLong();
     if (index <= ring.index) {
@@ -233,7 +231,7 @@ public final class ApiKeyCache {
       return new Credentials(workspace, tokens.ofLine(), buyers);
     }
 
-    /** The public key of a page of this node, which is in no list. */
+    /** The credential of a built-in page's public key, which is not in the workspace's list. */
     Credential of(String keyHash) {
       return of(keyHash, false, KeyRole.OWNER, "");
     }
@@ -252,7 +250,7 @@ public final class ApiKeyCache {
     }
   }
 
-  /** The workspace whose owner sets what holds for the nodes: the real one, once there is one. */
+  /** The workspace whose owner controls cluster-wide settings: the live one, or else the first. */
   public static WorkspaceView leading(List<WorkspaceView> workspaces) {
     return workspaces.stream()
         .filter(workspace -> workspace.mode() == Mode.LIVE)
@@ -260,11 +258,7 @@ public final class ApiKeyCache {
         .orElseGet(workspaces::getFirst);
   }
 
-  /**
-   * Refuses the keys of a trial where real tickets are sold: they are not kept as well.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is one
-   */
+  /** Rejects test keys once a live workspace exists, because they are guarded less carefully. */
   public void requireSay(Credential credential) {
     if (credential.mode() == Mode.TEST && hasMode(Mode.LIVE)) {
       throw Problem.of(
@@ -274,7 +268,6 @@ public final class ApiKeyCache {
     }
   }
 
-  /** Whether any workspace is of that mode. */
   public boolean hasMode(Mode mode) {
     return ring.byHash.values().stream().anyMatch(credential -> credential.mode() == mode);
   }

@@ -19,7 +19,6 @@ import javax.crypto.spec.SecretKeySpec;
  * stores of it.
  */
 public final class BuyerSignatures {
-  /** The characters of a signature. */
   public static final int CHARACTERS = 64;
 
   private static final String PASS_HEAD = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
@@ -47,10 +46,10 @@ public final class BuyerSignatures {
   }
 
   /**
-   * Says to a shop's own pages that somebody was let in to an event: a JSON Web Token, signed with
-   * the key by which the shop signs its buyers.
+   * Issues a JSON Web Token that proves a buyer's admission to the shop's own pages. It is signed
+   * with the same key as buyers.
    *
-   * @param untilSeconds since 1970, when it is over
+   * @param untilSeconds the expiry, in Unix seconds
    */
   public String pass(String event, long untilSeconds) {
     // An event's key needs no escapes.

@@ -14,7 +14,7 @@ public final class CurrentApiKey {
 
   private CurrentApiKey() {}
 
-  /** Who reads the answer that one thread makes. */
+  /** The recipient of the response that a thread is building. */
   private static final class Reader {
     private final KeyRole role;
     private boolean asBuyer;
@@ -24,7 +24,7 @@ public final class CurrentApiKey {
     }
   }
 
-  /** The name that the trail tells of a credential; empty for none. */
+  /** The credential's name in the audit log; empty for none. */
   public static String nameOf(@Nullable Credential credential) {
     return credential != null && credential.secret() ? credential.name() : "";
   }
@@ -34,19 +34,19 @@ public final class CurrentApiKey {
     return CURRENT.orElse("");
   }
 
-  /** What the key may do for which this thread answers; null for buyers and the node itself. */
+  /** The role of the response's recipient; null for buyers and the node itself. */
   static @Nullable KeyRole role() {
     return READER.isBound() && !READER.get().asBuyer ? READER.get().role : null;
   }
 
-  /** Whoever has shown an order's own key reads from here on what its buyer does. */
+  /** Lets a caller who has presented an order's key see what its buyer sees, from now on. */
   public static void showedOrderKey() {
     if (READER.isBound()) {
       READER.get().asBuyer = true;
     }
   }
 
-  /** Does some work for who has shown a key, and reads the answer. */
+  /** Runs work on behalf of a caller who receives its result. */
   public static <T> T call(@Nullable Credential credential, Callable<T> work) throws Exception {
     return credential == null || !credential.secret()
         ? work.call()
@@ -55,7 +55,7 @@ public final class CurrentApiKey {
             .call(work::call);
   }
 
-  /** Does what a key has begun, of which nobody reads an answer. */
+  /** Runs work that is attributed to a key but produces no response. */
   public static void run(String name, Runnable work) {
     if (name.isEmpty()) {
       work.run();

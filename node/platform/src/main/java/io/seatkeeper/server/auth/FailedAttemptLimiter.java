@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * most recent addresses. Safe for concurrent use.
  */
 public final class FailedAttemptLimiter {
-  /** Wrong keys that an address may try in a minute. */
+  /** The default limit per address and minute. */
   public static final int MAX_WRONG = 10;
 
   static final int MAX_ADDRESSES = 10_000;
@@ -29,20 +29,18 @@ public final class FailedAttemptLimiter {
         }
       };
 
-  /** Tries of keys. */
   public FailedAttemptLimiter() {
     this(MAX_WRONG);
   }
 
-  /** Tries of something of which an address may be wrong so often in a minute. */
   public FailedAttemptLimiter(int mostWrong) {
     this.mostWrong = mostWrong;
   }
 
   /**
-   * The wrong keys of an address since the first of them.
+   * An address's failures in the minute after its first.
    *
-   * @param once those that count once
+   * @param once the IDs of the attempts that count only once
    */
   private record Minute(long beganNanos, int wrong, List<Long> once) {
     Minute oneMore() {
@@ -66,15 +64,14 @@ public final class FailedAttemptLimiter {
     return Math.toIntExact(Math.ceilDiv(leftNanos, TimeUnit.SECONDS.toNanos(1)));
   }
 
-  /** The address has shown a wrong key. */
   public synchronized void wrong(String address, long nowNanos) {
     minutes.put(address, minute(address, nowNanos).oneMore());
   }
 
   /**
-   * The address has shown something wrong that counts once in its minute.
+   * Records a failure that counts only once per minute, however often it is repeated.
    *
-   * @param tried tells it from others
+   * @param tried identifies the wrong value
    */
   public synchronized void wrongOnce(String address, long tried, long nowNanos) {
     Minute minute = minute(address, nowNanos);

@@ -25,10 +25,9 @@ import javax.crypto.spec.SecretKeySpec;
  * length.
  */
 public final class HoldTokenSigner {
-  /** The longest text of a token. */
   public static final int MAX_CHARACTERS = 400;
 
-  /** What the buyers' names begin with that tokens stand in for; shops cannot give such names. */
+  /** The prefix of the buyer names that are derived from tokens; shops cannot use it. */
   public static final String TOKEN_BUYER = TokenLease.UNNAMED;
 
   private static final int SIGNATURE_BYTES = 32;
@@ -38,7 +37,6 @@ public final class HoldTokenSigner {
   private final SecretKeySpec key;
   private final boolean usable;
 
-  /** Tokens of a workspace, signed with its secret. */
   public HoldTokenSigner(String workspace, byte[] tokenSecret) {
     this(workspace, Hmac.key(tokenSecret), true);
   }
@@ -49,16 +47,12 @@ public final class HoldTokenSigner {
     this.usable = usable;
   }
 
-  /** The same for the key of a line's page: it gives tokens to who comes in, and takes none. */
+  /** Returns the signer for the queue page's key, which issues tokens but accepts none. */
   HoldTokenSigner ofLine() {
     return new HoldTokenSigner(workspace, key, false);
   }
 
-  /**
-   * Refuses the key of a line's page.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is one
-   */
+  /** Rejects the queue page's key. */
   public void requireUse() {
     if (!usable) {
       throw Problem.of(
@@ -84,9 +78,9 @@ public final class HoldTokenSigner {
   }
 
   /**
-   * A token that is known already: with the same number and buyer it stands for the same holds.
+   * Reissues a token: with the same number and buyer it stands for the same holds.
    *
-   * @param holdMillis what is left of it
+   * @param holdMillis its remaining lifetime
    */
   public HoldToken again(long token, long logMillis, long holdMillis, String buyer) {
     long deadline = logMillis + holdMillis;
@@ -105,10 +99,10 @@ public final class HoldTokenSigner {
   }
 
   /**
-   * The token behind a text.
+   * Verifies and decodes a token.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it was not made here, or for another
-   *     workspace, or when the key is that of a line's page
+   * @throws io.seatkeeper.server.problem.ProblemException if it was not issued here or for this
+   *     workspace, or if the caller has the queue page's key
    */
   public HoldToken verify(String text) {
     requireUse();
@@ -139,7 +133,7 @@ public final class HoldTokenSigner {
     }
   }
 
-  /** A secret of the workspace for a purpose, always the same. */
+  /** Deterministically derives a workspace secret for a purpose. */
   public byte[] derive(String purpose) {
     return Hmac.sign(key, purpose.getBytes(UTF_8));
   }

@@ -17,7 +17,7 @@ public final class KeyRoleNames {
     };
   }
 
-  /** The role of a word; everything when none is said. */
+  /** Parses a role's name; null means the owner. */
   public static KeyRole of(@Nullable String word) {
     if (word == null) {
       return KeyRole.OWNER;

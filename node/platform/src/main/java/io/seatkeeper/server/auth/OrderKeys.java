@@ -28,13 +28,12 @@ public final class OrderKeys {
 
   private final SecretKeySpec secret;
 
-  /** The references and keys of a workspace with a token secret. */
   public OrderKeys(byte[] tokenSecret) {
     this.secret = Hmac.key(tokenSecret);
   }
 
   /**
-   * What a request to open an order calls it, the same whenever it is asked again.
+   * The identifiers of a new order, which are the same when its request is retried.
    *
    * @param reference for people: {@code XXXX-XXXX}
    * @param idempotencyId for the payment provider: 32 hexadecimal digits
@@ -42,9 +41,9 @@ public final class OrderKeys {
   public record Naming(String reference, String idempotencyId) {}
 
   /**
-   * The names of the order that a request opens in a placement group.
+   * Derives the identifiers of the order that a request opens in a placement group.
    *
-   * @param attempt counts from 0, and on while the reference is another order's
+   * @param attempt starts at 0, and is raised while the reference collides with another order's
    */
   public Naming naming(String group, RequestKey asked, int attempt) {
     ByteBuffer identity = ByteBuffer.allocate(20);
@@ -62,7 +61,7 @@ public final class OrderKeys {
     return new Naming(reference.toString(), HexFormat.of().formatHex(payment));
   }
 
-  /** A reference as it is kept, from what somebody typed; a text that is none stays as it is. */
+  /** Returns a typed reference in its stored form, and any other text unchanged. */
   public static String reference(String typed) {
     String plain = NormalizedText.fold(typed).replace("-", "").replace(" ", "");
     return TYPED.matcher(plain).matches()
@@ -99,21 +98,20 @@ public final class OrderKeys {
   }
 
   /**
-   * What mail programs know a mail about an order by: the same whenever that is sent again.
+   * Returns the message ID of an email about an order, which is the same when it is resent.
    *
-   * @param letter tells the order's mails apart
+   * @param letter distinguishes the order's emails
    */
   public String mailId(String group, String reference, String letter) {
     byte[] signature = sign("mail", group, (reference + '\0' + letter).getBytes(UTF_8));
     return HexFormat.of().formatHex(signature, 0, KEY_BYTES);
   }
 
-  /** What a mail about an order brings, and shows that its address is the buyer's. */
+  /** Returns the code in an order's email that proves that the buyer owns the address. */
   public String mailCode(String group, String reference, String address) {
     return code("mail-code", group, reference, address);
   }
 
-  /** Whether a text is what a mail to an address has brought. */
   public boolean isMailCode(String group, String reference, String address, String text) {
     return isSame(mailCode(group, reference, address), text);
   }
@@ -123,7 +121,7 @@ public final class OrderKeys {
     return HexFormat.of().formatHex(sign("address", event, address.getBytes(UTF_8)), 0, KEY_BYTES);
   }
 
-  /** What opens one thing of an order, as it stands in links. */
+  /** Returns a URL-safe key to one part of an order. */
   private String code(String purpose, String group, String reference, String what) {
     byte[] signature = sign(purpose, group, (reference + '\0' + what).getBytes(UTF_8));
     return Base64.getUrlEncoder()

@@ -25,8 +25,8 @@ public final class PagePublicApiKey {
   }
 
   /**
-   * The key with which the page of a line joins it and comes in. On a live workspace it does
-   * nothing else; on a test one it is the page's.
+   * The key with which the queue page joins the queue and is admitted. In a live workspace it can
+   * do nothing else; in a test workspace it is the event page's key.
    *
    * @param tokenSecret the workspace's
    */

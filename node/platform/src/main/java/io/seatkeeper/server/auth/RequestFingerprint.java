@@ -20,7 +20,7 @@ public final class RequestFingerprint {
   }
 
   /**
-   * A command's key. The engine refuses another request that has the same caller, group, part and
+   * A command's key. The engine rejects a different request with the same caller, group, part and
    * idempotency key.
    */
   public RequestKey of(byte[] caller, String group, int part) {

@@ -48,13 +48,13 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
   }
 
   /**
-   * A session that was ended.
+   * A revoked session.
    *
-   * @param untilMillis when it would have ended by itself: nobody need know of it after that
+   * @param untilMillis its expiry, after which the entry can be dropped
    */
   public record Ended(String id, long untilMillis) {}
 
-  /** What a paper has; nothing for none, and for one that cannot be read. */
+  /** Parses the document; a missing or unreadable one revokes nothing. */
   public static RevokedSessions of(@Nullable StoredDocument document) {
     if (document == null) {
       return NONE;
@@ -66,7 +66,7 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
     }
   }
 
-  /** The same with all sessions that have begun so far. */
+  /** Returns the document with all sessions revoked that began before a time. */
   public Bytes withAllBefore(long wallMillis) {
     return Bytes.copyOf(TYPE.toJsonBytes(new RevokedSessions(sessions, wallMillis)));
   }
@@ -78,7 +78,7 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
             || session.untilMillis() - ApiKeyCache.SESSION.toMillis() < allBeforeMillis;
   }
 
-  /** The same with another session. */
+  /** Returns the document with one more session, and without the expired ones. */
   public Bytes with(Session session, long wallMillis) {
     Stream<Ended> still = sessions.stream().filter(ended -> ended.untilMillis > wallMillis);
     Ended more = new Ended(session.id(), session.untilMillis());

@@ -20,9 +20,9 @@ public record ScannerToken(
   }
 
   /**
-   * The door of an event.
+   * Access to one event's check-in.
    *
-   * @param series which of the event's series of passes opens it: a new one ends those before
+   * @param series the generation of the event's scanner tokens; a new one revokes the earlier ones
    */
   public record Door(String event, int series) {}
 

@@ -26,14 +26,13 @@ import javax.crypto.spec.SecretKeySpec;
  * its series (4). Version 1, from earlier builds, has neither fingerprint nor series.
  */
 public final class ScannerTokenSigner {
-  /** The longest text of a pass. */
   public static final int MAX_CHARACTERS = 2200;
 
   private static final int SIGNATURE_BYTES = 16;
   private static final byte VERSION = 2;
   private static final byte UNMARKED = 1;
 
-  /** The maker of a pass that does not say it, and of one that was made with no key of a list. */
+  /** The issuer of version 1 tokens, and of those issued with an unlisted key. */
   private static final long NOBODY = 0;
 
   /** Hold tokens, signed with the same secret, begin with another byte. */
@@ -44,18 +43,16 @@ public final class ScannerTokenSigner {
   private final String workspace;
   private final SecretKeySpec key;
 
-  /** Passes of a workspace, signed with its secret. */
   public ScannerTokenSigner(String workspace, byte[] tokenSecret) {
     this.workspace = workspace;
     this.key = Hmac.key(tokenSecret);
   }
 
-  /** What a pass says of the key that made it: it ends with the key, and does not tell its hash. */
+  /** Identifies the issuing key without revealing its hash, so that a token ends with its key. */
   public long maker(String keyHash) {
     return ByteBuffer.wrap(Hmac.sign(key, MAKER, keyHash.getBytes(US_ASCII))).getLong();
   }
 
-  /** A pass for an entrance. */
   public ScannerToken make(long maker, List<Door> doors, String entrance, Instant until) {
     ByteBuffer content = ByteBuffer.allocate(MAX_CHARACTERS);
     content.put(VERSION).putInt((int) until.getEpochSecond()).putLong(maker);
@@ -78,9 +75,9 @@ public final class ScannerTokenSigner {
   }
 
   /**
-   * What a pass says, whoever made it: tells whose secret verifies it.
+   * Decodes a token without verifying it, to find the workspace whose secret does.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is none
+   * @throws io.seatkeeper.server.problem.ProblemException if it is malformed
    */
   public static ScannerToken claimed(String text) {
     byte[] signed = decoded(text);
@@ -105,11 +102,7 @@ public final class ScannerTokenSigner {
     }
   }
 
-  /**
-   * Refuses a pass that was not made here, or has ended.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is one
-   */
+  /** Rejects a token that was not issued here or has expired. */
   public void verify(ScannerToken claimed, Instant now) {
     byte[] signed = decoded(claimed.text());
     int length = signed.length - SIGNATURE_BYTES;
@@ -123,7 +116,6 @@ public final class ScannerTokenSigner {
     }
   }
 
-  /** The refusal of a pass that was good. */
   public static RuntimeException over() {
     return Problem.of(
             ProblemCode.DOOR_PASS_OVER,
@@ -133,7 +125,6 @@ public final class ScannerTokenSigner {
         .thrown();
   }
 
-  /** The refusal of what is no pass of a workspace here. */
   public static RuntimeException invalid() {
     return Problem.of(
             ProblemCode.DOOR_PASS_INVALID,

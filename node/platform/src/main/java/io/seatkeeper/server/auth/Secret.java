@@ -9,15 +9,15 @@ import io.seatkeeper.core.command.KeyRole;
 public enum Secret {
   /** Shows an order with its buyer, and changes it. */
   ORDER_KEY,
-  /** Lets somebody into the house. */
+  /** Admits its holder to the venue. */
   TICKET,
   /** Makes tickets cheaper, or sells hidden ones. */
   PRICE_CODE,
 
-  /** Who bought an order. */
+  /** The buyer's personal data. */
   BUYER;
 
-  /** Whether the reader of the answer that this thread makes may have it. */
+  /** Whether the response that this thread is building may include it. */
   public boolean isShown() {
     KeyRole role = CurrentApiKey.role();
     return role == null
@@ -28,7 +28,7 @@ public enum Secret {
         };
   }
 
-  /** A text for that reader: empty when it is not for them. */
+  /** Returns the text if the caller may see it, and otherwise an empty string. */
   public String shown(String text) {
     return isShown() ? text : "";
   }

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * so it must not reach a browser.
  */
 final class SessionSigner {
-  /** The longest text of a session. */
   static final int MAX_CHARACTERS = 160;
 
   private static final byte VERSION = 2;
@@ -36,7 +35,6 @@ final class SessionSigner {
   private final SecretKeySpec csrf;
   private final SecretKeySpec marking;
 
-  /** The seal of a workspace. */
   SessionSigner(String workspace, byte[] tokenSecret) {
     SecretKeySpec secret = Hmac.key(tokenSecret);
     this.sealing = Hmac.key(Hmac.sign(secret, ("session of " + workspace).getBytes(UTF_8)));
@@ -44,15 +42,12 @@ final class SessionSigner {
     this.marking = Hmac.key(Hmac.sign(secret, ("key of " + workspace).getBytes(UTF_8)));
   }
 
-  /** What sessions say of a secret key, hexadecimal. */
+  /** Identifies a secret key in sessions; hexadecimal. */
   String mark(String keyHash) {
     return HexFormat.of().formatHex(Hmac.sign(marking, keyHash.getBytes(US_ASCII)));
   }
 
-  /**
-   * The mark of the secret key that a text claims, or its hash, hexadecimal; null when it is no
-   * session.
-   */
+  /** Returns the unverified key fingerprint (version 1: hash) in hexadecimal; null if malformed. */
   static @Nullable String claimedKey(String text) {
     byte[] sealed = decode(text);
     return sealed.length == CONTENT_BYTES + SEAL_BYTES
@@ -69,7 +64,6 @@ final class SessionSigner {
         : HexFormat.of().formatHex(sealed, CONTENT_BYTES - NONCE_BYTES, CONTENT_BYTES);
   }
 
-  /** A new session. */
   Session begin(Credential credential, byte[] nonce, long untilMillis) {
     byte[] content =
         ByteBuffer.allocate(CONTENT_BYTES)
@@ -84,7 +78,7 @@ final class SessionSigner {
   }
 
   /**
-   * The session that a text is; null when it was not sealed here or is over.
+   * Returns the session; null if it was not signed here or has expired.
    *
    * @param credential of the key that the text claims
    */

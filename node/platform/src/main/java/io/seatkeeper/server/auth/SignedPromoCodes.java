@@ -13,10 +13,10 @@ import javax.crypto.spec.SecretKeySpec;
  * them with the list's key, so none has to be stored.
  */
 public final class SignedPromoCodes {
-  /** So many numbers there are for all lists of an event: 26 to the power of 4. */
+  /** The number of codes available to all lists of an event together: 26 to the power of 4. */
   public static final int NUMBERS = 456_976;
 
-  /** What a text has to have, without dashes, to be such a code. */
+  /** The length of a code without its dashes. */
   public static final int CHARACTERS = 12;
 
   private static final int GROUP = 4;
@@ -29,14 +29,12 @@ public final class SignedPromoCodes {
     this.key = Hmac.key(Base64.getUrlDecoder().decode(key));
   }
 
-  /** A key for a new list. */
   public static String newKey(SecureRandom random) {
     byte[] bytes = new byte[KEY_BYTES];
     random.nextBytes(bytes);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
-  /** The code with a number. */
   public String code(int number) {
     byte[] signature = Hmac.sign(key, ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
     String signed = letters(ByteBuffer.wrap(signature).getLong() >>> 1, 2 * GROUP);

@@ -52,7 +52,7 @@ public final class SigningKey {
     return of(workspace, "tickets");
   }
 
-  /** Signs what its waiting rooms say of who has joined. */
+  /** Signs the waiting rooms' statements of who has joined. */
   public static SigningKey ofLines(HoldTokenSigner workspace) {
     return of(workspace, "lines");
   }
@@ -66,7 +66,7 @@ public final class SigningKey {
     return new SigningKey(secret, new BigInteger(1, secret).mod(most).add(BigInteger.ONE));
   }
 
-  /** What a check needs. {@code getEncoded()} is the form that browsers import as "spki". */
+  /** The verification key. {@code getEncoded()} is the form that browsers import as "spki". */
   public PublicKey publicKey() {
     return publicKey;
   }

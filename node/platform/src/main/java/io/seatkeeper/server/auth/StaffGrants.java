@@ -47,7 +47,7 @@ public record StaffGrants(List<Grant> grants) {
   }
 
   /**
-   * What one account may do.
+   * The role of one account.
    *
    * @param role the name of a {@link KeyRole}
    * @param generation raised to end the account's sessions and scanner codes

@@ -68,7 +68,6 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
     return HexFormat.of().formatHex(sha256().digest(key.getBytes(US_ASCII)));
   }
 
-  /** A fresh SHA-256. */
   public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");

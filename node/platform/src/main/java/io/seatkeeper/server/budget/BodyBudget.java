@@ -5,22 +5,21 @@ package io.seatkeeper.server.budget;
  * which is all that purchases send, so large bodies cannot starve them however slowly they arrive.
  */
 public final class BodyBudget {
-  /** What of each body counts as its beginning. */
+  /** The size of a body's start, which is charged to the reserved half. */
   public static final int BEGINNING_BYTES = 64 * 1024;
 
   private final ConcurrencyBudget beginnings;
   private final ConcurrencyBudget rest;
 
-  /** Up to {@code bytes} at once. */
   public BodyBudget(long bytes) {
     this.beginnings = new ConcurrencyBudget(bytes / 2);
     this.rest = new ConcurrencyBudget(bytes - bytes / 2);
   }
 
   /**
-   * Takes what comes next of a body; false when there is not so much left, and nothing was taken.
+   * Reserves memory for a body's next chunk; returns false and reserves nothing if it does not fit.
    *
-   * @param before what was taken for the same body
+   * @param before the bytes already reserved for this body
    */
   public boolean take(long before, long more) {
     long beginning = beginning(before + more) - beginning(before);
@@ -34,7 +33,7 @@ public final class BodyBudget {
     return true;
   }
 
-  /** Gives back all that was taken for a body. */
+  /** Releases the total that was reserved for one body. */
   public void giveBack(long taken) {
     beginnings.giveBack(beginning(taken));
     rest.giveBack(taken - beginning(taken));
@@ -44,7 +43,6 @@ public final class BodyBudget {
     return Math.min(bytes, BEGINNING_BYTES);
   }
 
-  /** How often there was not enough left. */
   public long refused() {
     return beginnings.refused() + rest.refused();
   }

@@ -9,12 +9,11 @@ public final class ConcurrencyBudget {
   private final AtomicLong used = new AtomicLong();
   private final LongAdder refused = new LongAdder();
 
-  /** Up to {@code most} at once. */
   public ConcurrencyBudget(long most) {
     this.most = most;
   }
 
-  /** Takes an amount; false when there is not so much left, and nothing was taken. */
+  /** Acquires the whole amount or nothing. */
   public boolean take(long amount) {
     if (used.addAndGet(amount) <= most) {
       return true;
@@ -25,8 +24,8 @@ public final class ConcurrencyBudget {
   }
 
   /**
-   * Takes an amount. The last quarter is kept for those who go first: whoever holds seats must be
-   * able to pay for them, however many others come.
+   * Acquires the whole amount or nothing. The last quarter is reserved for priority requests, so
+   * that buyers who hold seats can pay under any load.
    */
   public boolean take(long amount, boolean first) {
     if (!take(amount)) {
@@ -39,7 +38,7 @@ public final class ConcurrencyBudget {
     return false;
   }
 
-  /** Whether what is in use leaves those who go first their quarter. */
+  /** Whether a request has priority or the reserved quarter is still free; counts rejections. */
   public boolean leavesRoom(boolean first) {
     if (first || used.get() <= most - most / 4) {
       return true;
@@ -48,22 +47,19 @@ public final class ConcurrencyBudget {
     return false;
   }
 
-  /** Takes an amount whether or not it is left: for what must never be refused. */
+  /** Acquires an amount even beyond the limit, for work that must never be rejected. */
   public void takeAnyway(long amount) {
     used.addAndGet(amount);
   }
 
-  /** Gives back what was taken. */
   public void giveBack(long amount) {
     used.addAndGet(-amount);
   }
 
-  /** How often there was not enough left. */
   public long refused() {
     return refused.sum();
   }
 
-  /** What is in use now. */
   public long used() {
     return used.get();
   }

@@ -40,7 +40,7 @@ record AcmeOrder(
     AcmeSettings settings, String accountKey, String name, @Nullable X509Certificate replaces) {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** Has all nodes answer a proof from now on. */
+  /** Makes all nodes serve an ACME challenge. */
   @FunctionalInterface
   interface Prover {
     void show(Proof proof) throws InterruptedException;
@@ -55,7 +55,7 @@ record AcmeOrder(
         + text.encodeToString(key.getPublic().getEncoded());
   }
 
-  /** The library's own helpers would want another provider of security for the whole process. */
+  /** The library's helpers would require another security provider for the whole process. */
   private static KeyPair newKey() {
     try {
       KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");

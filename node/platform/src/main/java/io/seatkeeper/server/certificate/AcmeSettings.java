@@ -47,7 +47,7 @@ public record AcmeSettings(
       Pattern.compile(
           "(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9-]{0,61}[a-z0-9]");
 
-  /** A name in the DNS as certificates have it, of what somebody typed; null when it is none. */
+  /** Normalises a typed host name to its form in certificates; null if it is invalid. */
   public static @Nullable String nameOf(String typed) {
     String bare = typed.strip().replaceFirst("(?i)^https?://", "").replaceFirst("\\.?/?$", "");
     try {
@@ -58,7 +58,6 @@ public record AcmeSettings(
     }
   }
 
-  /** Where browsers open the pages under a name. */
   public String origin(String itsName) {
     return "https://" + itsName + (port == DEFAULT.port ? "" : ":" + port);
   }

@@ -37,7 +37,7 @@ public final class CertificateRenewer {
   private final AcmeSettings settings;
   private final Store store;
 
-  /** Why this node's ports are not open; empty when they are, null before it has tried. */
+  /** The error from opening this node's ports; empty if they are open, null before any attempt. */
   private volatile @Nullable String portFault;
 
   private @Nullable RenewalInfoPoller renewalInfo;
@@ -50,19 +50,19 @@ public final class CertificateRenewer {
   private long storeRetryMillis;
 
   /**
-   * What is asked for.
+   * The requested certificate.
    *
-   * @param name empty for no certificate
-   * @param revision rises when the owner asks again
+   * @param name empty for none
+   * @param revision rises when the owner requests it again
    */
   public record Wish(String name, long revision) {
-    /** How a failure says which wish it was. */
+    /** Identifies the request in a stored failure. */
     public String word() {
       return name + "/" + revision;
     }
   }
 
-  /** Where all nodes find the same. */
+  /** The replicated state, shared by all nodes. */
   public interface Store {
     Wish wish();
 
@@ -84,7 +84,7 @@ public final class CertificateRenewer {
     return settings;
   }
 
-  /** For which name a certificate is wanted; empty for none. */
+  /** The host name for which a certificate is requested; empty for none. */
   public String name() {
     return store.wish().name();
   }
@@ -93,12 +93,12 @@ public final class CertificateRenewer {
     return store.kept();
   }
 
-  /** Hears whether this node's ports are open: empty when they are, null when none is wanted. */
+  /** Records the ports' error: empty if they are open, null if none is needed. */
   public void portsSay(@Nullable String fault) {
     portFault = fault;
   }
 
-  /** What keeps the certificate from browsers, as far as this node knows; null for nothing. */
+  /** The current port or ACME failure, as far as this node knows; null for none. */
   public @Nullable Failure failure() {
     Wish wish = store.wish();
     String port = portFault;
@@ -178,7 +178,7 @@ public final class CertificateRenewer {
     }
   }
 
-  /** Whatever the library makes of a strange answer, the authority is not asked again at once. */
+  /** Treats the library's unexpected exceptions as CA failures, so that backoff applies. */
   private Issued place(AcmeOrder order, StoredCertificate before)
       throws CertificateRequestException, InterruptedException {
     try {

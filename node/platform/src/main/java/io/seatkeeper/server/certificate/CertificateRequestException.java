@@ -9,23 +9,22 @@ public final class CertificateRequestException extends Exception {
   private final Cause kind;
   private final Duration retryAfter;
 
-  /** What somebody has to look at. */
   public enum Cause {
     /** The node cannot open one of the two ports. */
     PORT(
         "This node cannot open the port. Stop the program that is using it, or allow ports below"
             + " 1024."),
-    /** The name leads nowhere. */
+    /** The name does not resolve. */
     NAME(
         "The name has no address in DNS. Point it to this machine's address and wait for the change"
             + " to propagate."),
-    /** Nothing answers where it leads. */
+    /** Nothing responds at the name's address. */
     UNREACHABLE(
         "The certificate authority cannot reach port 80 at this name. Open the port in the firewall"
             + " or router."),
-    /** Somebody else answers there. */
+    /** Another server responds there. */
     OTHER_SERVER("Another server responds at this name. Point the name to this machine's address."),
-    /** The authority cannot be reached, or refuses for reasons of its own. */
+    /** The CA is unreachable, or rejects the order for reasons of its own. */
     AUTHORITY("The certificate authority is not issuing a certificate at the moment.");
 
     private final String advice;
@@ -34,7 +33,6 @@ public final class CertificateRequestException extends Exception {
       this.advice = advice;
     }
 
-    /** As the API has it. */
     public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -50,7 +48,6 @@ public final class CertificateRequestException extends Exception {
     this.retryAfter = retryAfter;
   }
 
-  /** The same, where the authority asked not to be contacted for so long. */
   CertificateRequestException after(Duration delay) {
     return new CertificateRequestException(kind, String.valueOf(getMessage()), delay);
   }
@@ -59,14 +56,14 @@ public final class CertificateRequestException extends Exception {
     return retryAfter;
   }
 
-  /** What an authority means by one of the errors of RFC 8555, section 6.7. */
+  /** Classifies an ACME error (RFC 8555, section 6.7). */
   static CertificateRequestException of(Problem problem) {
     String detail = problem.getDetail().orElseGet(problem::toString);
     String type = problem.getType().toString();
     return new CertificateRequestException(
         switch (type.substring(type.lastIndexOf(':') + 1)) {
           case "dns" -> Cause.NAME;
-          // Pebble tells a name without an address so.
+          // Pebble reports an unresolvable name as a connection error.
           case "connection" ->
               detail.contains("could not resolve") ? Cause.NAME : Cause.UNREACHABLE;
           case "unauthorized", "incorrectResponse" -> Cause.OTHER_SERVER;
@@ -79,7 +76,6 @@ public final class CertificateRequestException extends Exception {
     return kind;
   }
 
-  /** What to do, and what was said. */
   String advice() {
     return kind.advice + " (" + getMessage() + ")";
   }

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 @Json
 public record StoredCertificate(
     String accountKey, @Nullable Issued issued, @Nullable Proof proof, @Nullable Failure failure) {
-  /** Nothing was asked for yet. */
   public static final StoredCertificate NONE = new StoredCertificate("", null, null, null);
 
   /**
@@ -32,7 +31,10 @@ public record StoredCertificate(
   public record Issued(String name, String chain, String key, long fromMillis, long untilMillis) {
     private static final long SHORT_LIFE_MILLIS = Duration.ofDays(10).toMillis();
 
-    /** A third of its life is left to find out what is wrong, or half of a short one. */
+    /**
+     * Renewal begins with a third of the lifetime left, or half of a short one, to allow for
+     * failures.
+     */
     boolean isDue(long wallMillis) {
       long lifeMillis = untilMillis - fromMillis;
       return wallMillis > untilMillis - lifeMillis / (lifeMillis < SHORT_LIFE_MILLIS ? 2 : 3);
@@ -53,16 +55,16 @@ public record StoredCertificate(
     }
   }
 
-  /** What a node answers at {@code /.well-known/acme-challenge/} and the token. */
+  /** An HTTP-01 challenge, served at {@code /.well-known/acme-challenge/} plus the token. */
   @Json
   public record Proof(String token, String answer) {}
 
   /**
-   * A try that failed.
+   * A failed attempt.
    *
-   * @param wish names what was asked for: when that changes, the next try does not wait
-   * @param cause a {@link CertificateRequestException.Cause} as the API has it
-   * @param detail what the authority or the system said, in English
+   * @param wish identifies the request; if that changes, the next attempt is immediate
+   * @param cause the API name of a {@link CertificateRequestException.Cause}
+   * @param detail the CA's or the system's message, in English
    * @param attempts consecutive failures; 0 if an earlier release stored it
    * @param retryMillis when the next attempt is due; 0 likewise
    */

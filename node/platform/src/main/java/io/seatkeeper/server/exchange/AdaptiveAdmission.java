@@ -21,27 +21,22 @@ import org.jspecify.annotations.Nullable;
  * It shows in the age of hold tokens: see {@link #sawToken}. Safe for concurrent use.
  */
 public final class AdaptiveAdmission {
-  /** Nine of ten answers are to take no longer. */
+  /** The target for p90 latency. */
   static final long GOAL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  /**
-   * Where even the quickest answer takes long, as over far regions, the goal is a multiple of it.
-   */
+  /** If even the minimum latency is high, as across regions, the target is this multiple of it. */
   private static final double TIMES_THE_QUICKEST = 2.5;
 
   private static final long QUICKEST_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final double LATE_SHARE = 0.1;
 
-  /**
-   * Whoever has prepared a purchase and does not begin it by then is not expected any more: people
-   * take their time, and no place may stand empty for them.
-   */
+  /** The time for which a new hold token reserves a slot. Slots must not idle for slow buyers. */
   private static final long EXPECTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** For so long after somebody found no place there is a crowd. */
+  /** The node counts as crowded for this long after it had no free slot. */
   private static final long CROWD_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A request that lay unread for longer came in a crowd. */
+  /** A request that waited unread for longer indicates a crowd. */
   private static final long UNREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** A token is stale after a fifth of its lifetime: the hold and the booking are still to come. */
@@ -53,20 +48,21 @@ public final class AdaptiveAdmission {
   private static final int LEAST_PLACES = 8;
   private static final double FEWER = 0.7;
 
-  /** By how much more are let in after a group in time, and at most after several in a row. */
+  /**
+   * The limit's growth after one timely cohort; it doubles up to a maximum after each further one.
+   */
   private static final double MORE = 0.1;
 
   private static final double MAX_MORE = 0.5;
 
   /**
-   * How many are told to come back in a second for each that can be let in: some of them have gone
-   * by then, and no place may stand empty.
+   * Retries scheduled per expected admission: some callers never return, and slots must not idle.
    */
   private static final int RETURNS_A_PLACE = 2;
 
   private static final int LEAST_RETURNS = 100;
 
-  /** A power of two: whole seconds of which it is known how many were let in. */
+  /** The seconds of admission history; a power of two. */
   private static final int SECONDS_KNOWN = 8;
 
   private final RetryAfterSpreader returns = new RetryAfterSpreader();
@@ -88,13 +84,13 @@ public final class AdaptiveAdmission {
   private boolean queuedUpstream;
   private final int[] entered = new int[SECONDS_KNOWN];
 
-  /** When the last one was let in: callers tell a time that may be a little older by now. */
+  /** The time of the last admission. Callers may pass slightly older timestamps. */
   private long lastNanos;
 
   private long second;
   private long refused;
 
-  /** Those who were let in between two moments. */
+  /** The requests admitted during one interval. */
   private static final class Group {
     private final long beganNanos;
     private long closedNanos;
@@ -116,18 +112,18 @@ public final class AdaptiveAdmission {
       closedNanos = nowNanos;
     }
 
-    /** Whoever has no answer by now does not get one in time. */
+    /** Whether every member has a response or has missed the target. */
     boolean isOver(long nowNanos, long goalNanos) {
       return closed && (answered >= members || nowNanos - closedNanos > goalNanos);
     }
   }
 
-  /** Admission by what is measured, unless somebody has set a limit; that one counts alone. */
+  /** Returns null if a fixed rate is configured, which then applies alone. */
   public static @Nullable AdaptiveAdmission unlessLimited(Rate limit) {
     return limit.isLimited() ? null : new AdaptiveAdmission(EventLoopMailbox.nanos());
   }
 
-  /** Shows whom either kind of admission turns away; only one of them does. */
+  /** Registers the metrics of the kind of admission that is in use. */
   public static void watch(
       MetricRegistry metricRegistry,
       FixedRateAdmission limited,
@@ -141,7 +137,6 @@ public final class AdaptiveAdmission {
     }
   }
 
-  /** Admission that has measured nothing yet. */
   AdaptiveAdmission(long nowNanos) {
     this.group = new Group(nowNanos);
     this.quickestSinceNanos = nowNanos;
@@ -153,26 +148,25 @@ public final class AdaptiveAdmission {
   }
 
   /**
-   * Turns somebody away for whom there is no place now, before anything is done for them. Whoever
-   * passes has no place yet.
+   * Rejects a request early if no slot is free. Does not take a slot.
    *
-   * @throws ProblemException when there is none; it says when to come back
+   * @throws ProblemException with a retry delay
    */
   public void requirePlace(long nowNanos) {
     turnAway(secondsToPlace(nowNanos));
   }
 
   /**
-   * The same for somebody who prepares a purchase. While there is a crowd, no more pass than could
-   * be let in afterwards: a crowd that comes at once would all be prepared, and then turned away.
+   * Checks a request for a hold token. In a crowd, only as many pass as can be admitted afterwards;
+   * otherwise all would get tokens and then be rejected.
    *
-   * @param waitedNanos how long the request lay unread
+   * @param waitedNanos how long the request waited unread
    */
   public void prepare(long nowNanos, long waitedNanos) {
     turnAway(secondsToPrepare(nowNanos, waitedNanos));
   }
 
-  /** When somebody may come back who waited with too many others. */
+  /** Counts a rejection by the admission queue, and returns its retry delay in seconds. */
   synchronized int secondsAway(long nowNanos) {
     fullNanos = nowNanos;
     return secondsToReturn(nowNanos);
@@ -185,15 +179,15 @@ public final class AdaptiveAdmission {
   }
 
   /**
-   * Lets somebody in.
+   * Takes a slot.
    *
-   * @throws ProblemException when there is no place; it says when to come back
+   * @throws ProblemException with a retry delay, if none is free
    */
   public void enter(long nowNanos) {
     turnAway(tryToEnter(nowNanos));
   }
 
-  /** 0 for whoever is in; otherwise the seconds after which to come back. */
+  /** Returns 0 if a slot was taken, and otherwise the retry delay in seconds. */
   synchronized int tryToEnter(long nowNanos) {
     int seconds = secondsToPlace(nowNanos);
     if (seconds > 0) {
@@ -260,20 +254,19 @@ public final class AdaptiveAdmission {
     return returns.next(second, Math.max(LEAST_RETURNS, RETURNS_A_PLACE * usually));
   }
 
-  /** How it ended for somebody who was let in. */
   public enum Ended {
-    /** With an answer that took what a purchase takes. */
+    /** Served; its latency is that of a purchase. */
     ANSWERED,
-    /** Whoever was asked next has no place either: as bad as an answer that is late. */
+    /** Rejected by the next hop for overload; counts as a late response. */
     TURNED_AWAY,
-    /** With an answer that took no work, which says nothing about the crowd. */
+    /** Finished without work, so its latency says nothing about the load. */
     WITHOUT_WORK
   }
 
   /**
-   * Somebody who was let in has an answer.
+   * Frees an admitted request's slot and records its latency.
    *
-   * @param waitedNanos how long the request had waited before it was let in
+   * @param waitedNanos how long it had waited before admission
    */
   public synchronized void leave(long enteredNanos, long nowNanos, long waitedNanos, Ended how) {
     inside--;
@@ -328,8 +321,8 @@ public final class AdaptiveAdmission {
   }
 
   /**
-   * How many tokens to issue beyond the limit. If unused tokens reserve every slot, too few buyers
-   * get in to fill a cohort, so the limit itself would never rise.
+   * Returns the number of tokens to issue beyond the limit. If unused tokens reserve every slot,
+   * too few buyers get in to fill a cohort, so the limit itself would never rise.
    */
   private int nextOverbooking(long nowNanos) {
     if (nowNanos - preparedNanos >= CROWD_NANOS) {
@@ -363,12 +356,12 @@ public final class AdaptiveAdmission {
     return (int) (second & (SECONDS_KNOWN - 1));
   }
 
-  /** Whether somebody found no place lately. */
+  /** Whether a request recently found no free slot. */
   synchronized boolean isCrowded(long nowNanos) {
     return nowNanos - fullNanos < CROWD_NANOS;
   }
 
-  /** Whether there is a place for another one besides those who are expected. */
+  /** Whether a slot is neither in use nor reserved for a new token. */
   synchronized boolean hasPlace(long nowNanos) {
     look(nowNanos);
     if (inside < (int) places && !isFullyReserved()) {
@@ -379,12 +372,10 @@ public final class AdaptiveAdmission {
     return false;
   }
 
-  /** How many may be inside at once, now. */
   public synchronized int places() {
     return (int) places;
   }
 
-  /** Who was turned away since the start. */
   public synchronized long refused() {
     return refused;
   }

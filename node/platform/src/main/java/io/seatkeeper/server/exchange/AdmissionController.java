@@ -27,9 +27,9 @@ final class AdmissionController {
   }
 
   /**
-   * Looks at a request before its body is read.
+   * Checks a request before its body is read.
    *
-   * @throws ProblemException when there is no place
+   * @throws ProblemException if there is no capacity
    */
   void approach(Exchange exchange, Step step) {
     if (step == Step.NONE || step == Step.REPORTS) {
@@ -52,9 +52,9 @@ final class AdmissionController {
   }
 
   /**
-   * Lets a request in that is here in whole, so that slow ones keep nobody out.
+   * Admits a request once it has fully arrived, so that slow senders occupy no slots.
    *
-   * @throws ProblemException when there is no place
+   * @throws ProblemException if there is no capacity
    */
   void enter(Exchange exchange) {
     exchange.request().response().closeHandler(_ -> exchange.progress().left());
@@ -84,7 +84,7 @@ final class AdmissionController {
     return toWait;
   }
 
-  /** Where a loop's callers wait who begin a purchase; null where a limit is configured. */
+  /** Returns null if a fixed rate is configured. */
   @Nullable AdmissionQueue doorway(EventLoopMailbox loop, ResponseWriter writer) {
     return AdmissionQueue.unlessLimited(
         loop,
@@ -96,7 +96,6 @@ final class AdmissionController {
         });
   }
 
-  /** A request has its answer. */
   void leave(Exchange exchange) {
     RequestProgress.Entry entry = exchange.progress().entryOrNull();
     if (measured != null && entry != null) {

@@ -31,10 +31,10 @@ public final class AdmissionQueue {
   public static final String HOLD_TOKENS = "/v1/hold-tokens";
   private static final String HOLDS = "/holds";
 
-  /** What Vert.x calls its own handler, before which requests wait. */
+  /** The name of Vert.x's own channel handler, in front of which requests wait. */
   private static final String NEXT = "handler";
 
-  /** When the first in line has waited for longer, too many wait. */
+  /** The queue is too long once its oldest request has waited for longer. */
   private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** Rejections get a twentieth of a busy loop's time, not counting reading the requests. */
@@ -43,7 +43,7 @@ public final class AdmissionQueue {
   /** They get a quarter while nobody can be admitted and the loop has little else to do. */
   private static final int SHARE_WHEN_IDLE = 4;
 
-  /** After so much work for those who wait, the others are looked after. */
+  /** The time spent on the queue before yielding to the loop's other work. */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private static final long PAUSE_MICROS = 1000;
@@ -54,22 +54,22 @@ public final class AdmissionQueue {
   private final ResponseWriter writer;
   private final LongConsumer turnedAway;
 
-  /** They have a hold token, and ask for seats: after all who finish and came in the same round. */
+  /** Hold requests. They run after the finishing purchases that arrived in the same round. */
   private final Queue<ChannelHandlerContext> prepared = new ArrayDeque<>();
 
   private final Deque<ChannelHandlerContext> newcomers = new ArrayDeque<>();
   private boolean turning;
 
-  /** What may be spent on turning people away. */
+  /** The time that may still be spent on rejections. */
   private long savedNanos = MAX_SAVED_NANOS;
 
   private long savedSinceNanos = EventLoopMailbox.nanos();
 
   /**
-   * The doorway of a loop; null where a limit is configured.
+   * Creates an event loop's queue; returns null if a fixed rate is configured.
    *
-   * @param admission null where a limit is configured
-   * @param turnedAway is told of everybody who is turned away here, and after how many nanoseconds
+   * @param admission null if a fixed rate is configured
+   * @param turnedAway receives each rejected request's wait in nanoseconds
    */
   public static @Nullable AdmissionQueue unlessLimited(
       EventLoopMailbox loop,
@@ -90,7 +90,7 @@ public final class AdmissionQueue {
     this.turnedAway = turnedAway;
   }
 
-  /** A connection was made, and nothing of it was read yet. */
+  /** Must be called before anything is read from the connection. */
   public void came(Channel channel) {
     channel.pipeline().addBefore(NEXT, "doorway", new Caller());
   }
@@ -131,7 +131,7 @@ public final class AdmissionQueue {
     }
     turning = !prepared.isEmpty() || !newcomers.isEmpty();
     if (turning) {
-      // Even without a pause not at once: what has come meanwhile is read first.
+      // Scheduled even without a pause, so that new input is read first.
       var _ =
           any.eventLoop()
               .schedule(() -> turn(any), moved ? 0 : PAUSE_MICROS, TimeUnit.MICROSECONDS);
@@ -146,7 +146,7 @@ public final class AdmissionQueue {
     savedSinceNanos = nowNanos;
   }
 
-  /** Those who are prepared have waited before, and do not wait for a place again. */
+  /** Hold requests have already waited for their token, and do not wait for a slot again. */
   private boolean letIn(long nowNanos) {
     boolean moved = !prepared.isEmpty();
     for (int more = 2; more > 0 && !prepared.isEmpty(); more--) {
@@ -171,7 +171,7 @@ public final class AdmissionQueue {
 
   private boolean tooManyWait(long nowNanos) {
     while (!newcomers.isEmpty() && caller(newcomers.element()).waiting.isEmpty()) {
-      // They have gone.
+      // The client has disconnected.
       newcomers.remove();
     }
     return !newcomers.isEmpty() && nowNanos - caller(newcomers.element()).sinceNanos > LONG_NANOS;
@@ -201,7 +201,7 @@ public final class AdmissionQueue {
     var _ = here.writeAndFlush(writer.comeBack(request, admission.secondsAway(nowNanos)));
   }
 
-  /** One connection, and what has come over it while it waits. */
+  /** Buffers one connection's input while it waits. */
   private final class Caller extends ChannelDuplexHandler {
     private final Deque<Object> waiting = new ArrayDeque<>(2);
     private long sinceNanos;
@@ -225,7 +225,7 @@ public final class AdmissionQueue {
     private void keep(ChannelHandlerContext here, Object message) {
       waiting.add(message);
       if (waiting.size() > 2 && !silenced) {
-        // No more of it, or somebody could fill the memory while they wait.
+        // Stop reading, or a waiting client could exhaust the memory.
         silenced = true;
         here.channel().config().setAutoRead(false);
       }
@@ -255,7 +255,7 @@ public final class AdmissionQueue {
       here.fireChannelInactive();
     }
 
-    /** The request that waits, if it is whole and alone, so that it can be answered here. */
+    /** Returns the waiting request if it is complete and alone, so that it can be rejected here. */
     @Nullable HttpRequest only() {
       return unanswered == 0
               && waiting.size() == 2

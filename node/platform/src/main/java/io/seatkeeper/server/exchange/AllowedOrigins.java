@@ -15,13 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param listed the origins, as browsers write them; empty when every one is allowed
  */
 public record AllowedOrigins(Set<String> listed) {
-  /** Every origin. */
   public static final AllowedOrigins ALL = new AllowedOrigins(Set.of());
 
-  /** What stands for every origin. */
   public static final String ANY = "*";
 
-  /** How many can be listed. */
   public static final int MOST = 100;
 
   private static final Pattern ORIGIN =
@@ -33,9 +30,9 @@ public record AllowedOrigins(Set<String> listed) {
   }
 
   /**
-   * The origins of a list; of one that is empty or has only {@value #ANY}: every one.
+   * Parses a list of origins. An empty one, or just {@value #ANY}, allows all.
    *
-   * @throws IllegalArgumentException with a sentence that says what is wrong and how it is right
+   * @throws IllegalArgumentException with a message for the operator
    */
   public static AllowedOrigins of(List<String> origins) {
     if (origins.isEmpty() || origins.equals(List.of(ANY))) {
@@ -63,13 +60,12 @@ public record AllowedOrigins(Set<String> listed) {
     return ORIGIN.matcher(text).matches() && !usualPort;
   }
 
-  /** Whether every origin is allowed. */
   public boolean all() {
     return listed.isEmpty();
   }
 
   /**
-   * Tells a browser whether the page that it asks for may read the answer.
+   * Sets a response's CORS headers.
    *
    * @param origin the request's header; null when it has none
    */
@@ -78,7 +74,7 @@ public record AllowedOrigins(Set<String> listed) {
       headers.set(ALLOW, ANY);
       return;
     }
-    // Caches must not hand what one origin was told to another.
+    // Caches must not serve one origin's response to another.
     headers.add(HttpHeaders.VARY, HttpHeaders.ORIGIN);
     if (origin != null && listed.contains(origin)) {
       headers.set(ALLOW, origin);

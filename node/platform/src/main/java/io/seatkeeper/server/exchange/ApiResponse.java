@@ -15,7 +15,6 @@ import java.util.List;
  * @param headers names and values in turn
  */
 public record ApiResponse(int status, String contentType, Buffer body, List<String> headers) {
-  /** The type of every answer that is neither a problem nor a page. */
   public static final String JSON = "application/json";
 
   private static final Buffer NO_BODY = Buffer.buffer();
@@ -24,7 +23,6 @@ public record ApiResponse(int status, String contentType, Buffer body, List<Stri
     headers = List.copyOf(headers);
   }
 
-  /** A JSON document. */
   public static ApiResponse json(int status, byte[] body) {
     return of(status, JSON, body);
   }
@@ -34,30 +32,24 @@ public record ApiResponse(int status, String contentType, Buffer body, List<Stri
     return json(status, Json.type((Class<T>) value.getClass()).toJsonBytes(value));
   }
 
-  /** A body of some other type. */
   public static ApiResponse of(int status, String contentType, byte[] body) {
     return new ApiResponse(status, contentType, Buffer.buffer(body), List.of());
   }
 
-  /** Nothing but a status. */
   public static ApiResponse empty(int status) {
     return new ApiResponse(status, "", NO_BODY, List.of());
   }
 
-  /**
-   * The same for whoever asks, from whichever site: caches may keep it for a second, also those
-   * that do not tell sites apart.
-   */
+  /** Allows any origin, and lets caches keep it for a second, even those that ignore the origin. */
   public ApiResponse forEverybody() {
     return forEverybody(CacheHeaders.SECOND);
   }
 
-  /** The same by another rule of {@link CacheHeaders}. */
+  /** Allows any origin, with a caching rule from {@link CacheHeaders}. */
   public ApiResponse forEverybody(String rule) {
     return with("cache-control", rule).with("access-control-allow-origin", AllowedOrigins.ANY);
   }
 
-  /** The same with a header more. */
   public ApiResponse with(String name, String value) {
     List<String> more = new ArrayList<>(headers);
     more.add(name);
@@ -65,7 +57,6 @@ public record ApiResponse(int status, String contentType, Buffer body, List<Stri
     return new ApiResponse(status, contentType, body, more);
   }
 
-  /** The same with a header in place of the one of its name. */
   public ApiResponse replacing(String name, String value) {
     List<String> others = new ArrayList<>();
     for (int at = 0; at < headers.size(); at += 2) {

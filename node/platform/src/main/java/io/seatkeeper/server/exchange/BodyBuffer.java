@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A potentially large body is kept in gzip: as received, or compressed here chunk by chunk.
  */
 public final class BodyBuffer {
-  /** What a packed body may take. */
   public static final int MAX_PACKED_BYTES = 64 << 20;
 
-  /** The encoding of packed bodies, as the header Content-Encoding names it. */
+  /** The {@code Content-Encoding} of compressed bodies. */
   public static final String PACKED = "gzip";
 
   private final int mostBytes;
@@ -30,7 +29,7 @@ public final class BodyBuffer {
   private long arrived;
   private long taken;
 
-  /** A body that is kept as it comes. */
+  /** Creates a buffer that stores the body as received. */
   public BodyBuffer(int mostBytes, BodyBudget budget) {
     this(mostBytes, budget, null);
   }
@@ -41,19 +40,18 @@ public final class BodyBuffer {
     this.bodyCompressor = bodyCompressor;
   }
 
-  /** The body of a request that is kept packed. */
+  /** Creates a buffer that stores the body in gzip. */
   public static BodyBuffer packed(HttpServerRequest request, int mostBytes, BodyBudget budget) {
     return isPacked(request)
         ? new BodyBuffer(Math.min(mostBytes, MAX_PACKED_BYTES), budget)
         : new BodyBuffer(mostBytes, budget, new BodyCompressor());
   }
 
-  /** Whether a request says that its body comes packed. */
   public static boolean isPacked(HttpServerRequest request) {
     return PACKED.equalsIgnoreCase(request.getHeader(HttpHeaders.CONTENT_ENCODING));
   }
 
-  /** Adds what comes next; what speaks against it, or null. */
+  /** Appends a chunk; returns the problem if that exceeds a limit, and otherwise null. */
   public @Nullable Problem add(Buffer chunk) {
     arrived += chunk.length();
     if (arrived > mostBytes) {
@@ -82,9 +80,8 @@ public final class BodyBuffer {
   }
 
   /**
-   * All of it, once it has arrived, in the pieces in which it was kept: to join a long body would
-   * take its memory twice, and the event loop's time. None for a body without a byte, packed or
-   * not.
+   * Returns the complete body in chunks: joining a large one would double its memory and block the
+   * event loop. An empty body has none, even if compressed.
    */
   public List<byte[]> pieces() {
     if (bodyCompressor != null && arrived > 0) {
@@ -93,7 +90,6 @@ public final class BodyBuffer {
     return List.copyOf(pieces);
   }
 
-  /** Pieces as one, for whoever needs that. */
   public static byte[] joined(List<byte[]> pieces) {
     byte[] whole = new byte[pieces.stream().mapToInt(piece -> piece.length).sum()];
     int at = 0;
@@ -104,7 +100,7 @@ public final class BodyBuffer {
     return whole;
   }
 
-  /** Gives back what it took of the budget, and forgets it. */
+  /** Discards the body and returns its memory to the budget. */
   public void release() {
     budget.giveBack(taken);
     taken = 0;

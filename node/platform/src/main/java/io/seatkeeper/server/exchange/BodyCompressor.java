@@ -13,10 +13,10 @@ import java.util.zip.GZIPOutputStream;
  * checks the result of the last chunk and spends less effort on the following ones.
  */
 final class BodyCompressor {
-  /** After so many bytes it looks what has come of them. */
+  /** The input between two checks of the compression ratio. */
   private static final int LOOK_BYTES = 256 * 1024;
 
-  /** After so many bytes with less trouble it tries whether more is worth it again. */
+  /** The input at reduced effort after which full effort is tried again. */
   private static final int EASY_BYTES = 8 << 20;
 
   private static final double LITTLE = 0.6;
@@ -30,11 +30,10 @@ final class BodyCompressor {
   private long easySince;
   private long fullBytes;
 
-  /** What is looked for. */
   private enum Effort {
-    /** Texts that were there before. */
+    /** Searches for repeated strings. */
     FULL(Deflater.BEST_SPEED, Deflater.DEFAULT_STRATEGY),
-    /** Bytes that are more frequent than others, as in pictures that are written in letters. */
+    /** Huffman coding only, which suits base64 images. */
     SOME(Deflater.BEST_SPEED, Deflater.HUFFMAN_ONLY),
     NONE(Deflater.NO_COMPRESSION, Deflater.DEFAULT_STRATEGY);
 
@@ -66,7 +65,7 @@ final class BodyCompressor {
     take(Effort.FULL);
   }
 
-  /** What there is to keep after the next bytes; often nothing. */
+  /** Returns the output produced since the last call, which is often empty. */
   byte[] pack(byte[] bytes) {
     try {
       stream.write(bytes);
@@ -78,7 +77,7 @@ final class BodyCompressor {
     return taken();
   }
 
-  /** What there is to keep at the end. */
+  /** Returns the remaining output. */
   byte[] finish() {
     try {
       stream.close();
@@ -88,7 +87,6 @@ final class BodyCompressor {
     return taken();
   }
 
-  /** How many bytes were looked through for texts that were there before. */
   long fullBytes() {
     return fullBytes;
   }

@@ -12,18 +12,17 @@ public final class BodyHeaders {
   private static final Set<HttpMethod> WITH_BODIES =
       Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH);
 
-  /** 100,000 bytes have so many digits. */
+  /** The number of digits in a length of 100,000 bytes. */
   private static final int MANY_DIGITS = 6;
 
   private BodyHeaders() {}
 
-  /** Whether one comes, or may come. */
   public static boolean mayCome(HttpServerRequest request) {
     @Nullable String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return length == null ? isOfUnknownLength(request) : !length.equals("0");
   }
 
-  /** Whether so much may come that it is not simply waited for. */
+  /** Whether the body may be too large to wait for. */
   static boolean mayBeLong(HttpServerRequest request) {
     @Nullable String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     return length == null ? isOfUnknownLength(request) : length.length() >= MANY_DIGITS;

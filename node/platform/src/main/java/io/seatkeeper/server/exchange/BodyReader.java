@@ -34,7 +34,6 @@ final class BodyReader {
     return beganNanos;
   }
 
-  /** Answers that the body took too long. */
   void giveUp() {
     fail(
         Problem.of(

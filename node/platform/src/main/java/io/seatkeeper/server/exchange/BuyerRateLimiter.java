@@ -23,11 +23,11 @@ final class BuyerRateLimiter {
   private record Buyer(String workspace, String name) {}
 
   /**
-   * Who has asked too often.
+   * An exceeded limit.
    *
-   * @param whose in words
-   * @param nanos for how long nothing passes
-   * @param own whether it is the caller's own doing, and nobody else's at its address
+   * @param whose its subject, for the error message
+   * @param nanos the time until a request passes again
+   * @param own whether the caller exceeded it alone, rather than with others at its address
    */
   record Excess(String whose, long nanos, boolean own) {}
 

@@ -28,16 +28,15 @@ public final class CausalReads {
   private final ShardRouter shards;
   private final Duration bound;
 
-  /** Reads that wait for so long at most. */
   CausalReads(ShardRouter shards, Duration bound) {
     this.shards = shards;
     this.bound = bound;
   }
 
   /**
-   * Has a request answered once the node has what its caller has seen.
+   * Runs the endpoint once the node has caught up with the caller.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when its token is none of this cluster
+   * @throws io.seatkeeper.server.problem.ProblemException if the token is not from this cluster
    */
   void await(Exchange exchange, Route route) {
     String text = route.has(RouteTrait.CAUSAL) ? causalToken(exchange, route) : null;

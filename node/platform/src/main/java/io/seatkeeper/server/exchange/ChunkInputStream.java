@@ -44,7 +44,7 @@ final class ChunkInputStream extends InputStream {
     return read;
   }
 
-  /** All that is left: who unpacks gzip looks whether more follows its end. */
+  /** Counts all chunks, because the gzip decoder uses this to detect a further member. */
   @Override
   public int available() {
     return (int) Math.min(left, Integer.MAX_VALUE);

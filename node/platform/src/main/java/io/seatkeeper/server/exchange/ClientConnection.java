@@ -13,14 +13,13 @@ import java.nio.ByteBuffer;
 public record ClientConnection(InetAddress address, int port) {
   private static final long IPV4 = 0xFFFF_0000_0000L;
 
-  /** Whether it is one caller's alone, as far as we know. */
+  /** Whether only one caller uses the connection, as far as is known. */
   boolean isOwn() {
     return port > 0;
   }
 
   /**
-   * The address as limits count it: whoever has one IPv6 address has all that begin with the same
-   * 64 bits.
+   * The address as rate limits count it. For IPv6 it is the /64 prefix, which one client controls.
    */
   public long network() {
     ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());

@@ -4,20 +4,19 @@ package io.seatkeeper.server.exchange;
 @FunctionalInterface
 public interface Endpoint {
   /**
-   * Answers now or later, exactly once. Runs on an event loop and must not block; what it throws is
-   * answered as a problem.
+   * Responds exactly once, now or later. Runs on an event loop and must not block. Exceptions
+   * become error responses.
    */
   void handle(Exchange exchange);
 
-  /** An endpoint in straight lines, on a virtual thread that may block. */
+  /** Creates an endpoint that runs on a virtual thread and may block. */
   static Endpoint blocking(Blocking body) {
     return exchange -> exchange.offload(() -> body.answer(exchange), exchange::answer);
   }
 
-  /** The body of a blocking endpoint. */
   @FunctionalInterface
   interface Blocking {
-    /** The answer; what is thrown is answered as a problem. */
+    /** Returns the response. Exceptions become error responses. */
     ApiResponse answer(Exchange exchange) throws Exception;
   }
 }

@@ -24,7 +24,7 @@ public final class EventLoopMailbox implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(EventLoopMailbox.class);
   private static final int BURST = 256;
 
-  /** How often it looks whether it keeps up. */
+  /** The interval at which the loop's lag is measured. */
   public static final long TICK_MILLIS = 50;
 
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
@@ -37,7 +37,6 @@ public final class EventLoopMailbox implements Executor {
   private long behindNanos;
   private long putOffNanos;
 
-  /** The loop of a context. */
   public EventLoopMailbox(Context context) {
     this.context = context;
   }
@@ -63,7 +62,6 @@ public final class EventLoopMailbox implements Executor {
     }
   }
 
-  /** The same. */
   @Override
   public void execute(Runnable task) {
     post(task);
@@ -74,7 +72,7 @@ public final class EventLoopMailbox implements Executor {
     context.owner().setTimer(millis, _ -> task.run());
   }
 
-  /** Whatever a task throws, even for want of memory: those behind it are run. */
+  /** Continues with the next task whatever one throws, even an out-of-memory error. */
   private void drain() {
     try {
       for (int count = 0; count < BURST; count++) {
@@ -104,14 +102,14 @@ public final class EventLoopMailbox implements Executor {
   }
 
   /**
-   * For how long a request that it takes up now has waited unread, about: the loop reads whatever
-   * has come since its last round. On the loop only.
+   * Estimates how long the current request waited unread: the loop reads all that has arrived since
+   * its last round. On the loop only.
    */
   public long behindNanos(long nowNanos) {
     return Math.max(putOffNanos, Math.max(behindNanos, nowNanos - tickedNanos - TICK_NANOS));
   }
 
-  /** For how long the request that is taken up now was put off for others; 0 afterwards. */
+  /** Sets the current request's time in the admission queue; must be reset to 0 afterwards. */
   void putOff(long nanos) {
     putOffNanos = nanos;
   }
@@ -124,7 +122,7 @@ public final class EventLoopMailbox implements Executor {
     bodies.remove(body);
   }
 
-  /** Gives up bodies that began to arrive before {@code beganBefore}. */
+  /** Times out the bodies that began to arrive before {@code beganBefore}. */
   void giveUpBodies(long beganBefore) {
     Queue<BodyReader> late = new ArrayDeque<>();
     for (BodyReader body : bodies) {

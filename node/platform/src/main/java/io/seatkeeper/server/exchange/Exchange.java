@@ -56,17 +56,14 @@ public final class Exchange {
     return keys;
   }
 
-  /** The request itself, for headers and streams. */
   public HttpServerRequest request() {
     return request;
   }
 
-  /** Where the exchange lives. */
   public EventLoopMailbox loop() {
     return loop;
   }
 
-  /** A header's value, or null. */
   public @Nullable String header(CharSequence name) {
     return request.headers().get(name);
   }
@@ -82,8 +79,8 @@ public final class Exchange {
   }
 
   /**
-   * The origin at which buyers open the pages, for links that go out to them: a shop's server may
-   * ask at an address that only it reaches. Empty when nobody says.
+   * The pages' public origin, for links sent to buyers: a shop's server may call an internal
+   * address. Empty if unknown.
    */
   public String buyersOrigin() {
     return pipeline.pagesFor(request);
@@ -98,7 +95,7 @@ public final class Exchange {
     return parameters;
   }
 
-  /** The same, where the path may have no such parameter. */
+  /** Returns a path parameter, or the default if the route has no such parameter. */
   public String paramOr(String name, String otherwise) {
     return route().template().contains('{' + name + '}') ? param(name) : otherwise;
   }
@@ -117,20 +114,18 @@ public final class Exchange {
     return parameters.queryNumber(name, least, most, otherwise);
   }
 
-  /** Whether the route admits nobody without a key. */
   public boolean needsKey() {
     return route().access().needsKey();
   }
 
-  /** The key that was shown, or null where none is needed. */
+  /** The caller's credential; null for an anonymous request. */
   public @Nullable Credential credentialOrNull() {
     return credential;
   }
 
   /**
-   * The key that was shown to a workspace, on a route that needs none: whoever is logged in at
-   * another workspace's box office is a stranger here, and whoever shows another one's key is not
-   * and can be told so.
+   * The caller's credential on a route that needs none. A session of another workspace counts as
+   * anonymous; another workspace's key is returned, so that it can be rejected.
    */
   public @Nullable Credential credentialAt(String workspace) {
     return credential != null
@@ -140,7 +135,7 @@ public final class Exchange {
         : credential;
   }
 
-  /** The key that was shown, on a route that needs one. */
+  /** The caller's credential, on a route that requires one. */
   public Credential credential() {
     if (credential == null) {
       throw new IllegalStateException(route().template() + " requires no key");
@@ -156,7 +151,6 @@ public final class Exchange {
     return presentedCredential != null && pipeline.isValid(presentedCredential);
   }
 
-  /** The body. */
   public ReceivedBody body() {
     return body;
   }
@@ -171,10 +165,10 @@ public final class Exchange {
   }
 
   /**
-   * The hold token that the request shows, which tells whose it is.
+   * Verifies a hold token, and counts the request against its buyer.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is none, or its buyer asks too
-   *     often
+   * @throws io.seatkeeper.server.problem.ProblemException if it is invalid, or the buyer is
+   *     rate-limited
    */
   public HoldToken holdToken(String text) {
     return pipeline.holdToken(this, text);
@@ -186,16 +180,16 @@ public final class Exchange {
   }
 
   /**
-   * Does something that may block on a virtual thread, then goes on with its result on the loop.
-   * What it throws is answered as a problem; so is too much work of that kind.
+   * Runs blocking work on a virtual thread, and continues with its result on the loop. Rejects the
+   * request if the work throws or too many requests are blocking.
    */
   public <T> void offload(Callable<T> work, Consumer<T> then) {
     pipeline.offload(this, budgeted(work), then);
   }
 
   /**
-   * The same for what is left to do once the request was carried out: that is never too much, or
-   * its caller would be told that nothing was executed.
+   * Like {@link #offload}, for work that follows the request's execution. It is never rejected for
+   * overload, which would tell the caller that nothing was executed.
    */
   public <T> void finish(Callable<T> work, Consumer<T> then) {
     pipeline.finish(this, budgeted(work), then);
@@ -212,9 +206,9 @@ public final class Exchange {
   }
 
   /**
-   * Waits for a place in a line: from here on the request takes no place from those who buy.
+   * Moves the request to the budget for queue joins, so that it takes no capacity from buyers.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when too many wait for that
+   * @throws io.seatkeeper.server.problem.ProblemException if that budget is exhausted
    */
   public void waitToJoin() {
     if (!pipeline.waitsToJoin()) {
@@ -223,12 +217,12 @@ public final class Exchange {
     progress.markJoining();
   }
 
-  /** Hands the endpoint's answer to a step that answers in its place. Refusals are not handed. */
+  /** Diverts the endpoint's response to a step that responds instead. Rejections bypass it. */
   public void beforeAnswer(Consumer<ApiResponse> step) {
     beforeAnswer = step;
   }
 
-  /** Answers. Only the first answer counts. */
+  /** Sends a response. Only the first one counts. */
   public void answer(ApiResponse response) {
     Consumer<ApiResponse> step = beforeAnswer;
     beforeAnswer = null;
@@ -239,21 +233,19 @@ public final class Exchange {
     }
   }
 
-  /** Answers with a problem. */
   public void refuse(Problem problem) {
     if (claim()) {
       pipeline.write(this, problem);
     }
   }
 
-  /** Answers with what a failure means to the caller. */
   public void refuse(Throwable failure) {
     try (var _ = MDC.putCloseable(RequestId.FIELD, requestId())) {
       refuse(Problems.of(failure));
     }
   }
 
-  /** What the request is called in answers, in the log and in traces. On the loop only. */
+  /** The request's ID in responses, logs and traces. On the loop only. */
   public String requestId() {
     String id = requestId;
     if (id == null) {
@@ -263,15 +255,14 @@ public final class Exchange {
     return id;
   }
 
-  /** Who is told of the request's commands. */
   public CommandTrace trace() {
     RequestTrace trace = progress.traceOrNull();
     return trace == null ? CommandTrace.NONE : trace.commands();
   }
 
   /**
-   * Takes the exchange over as a stream: who calls writes head, body and end itself, and bounds how
-   * many there are. The usual headers are set.
+   * Starts a streaming response, with the common headers set. The caller writes and ends it, and
+   * must limit the number of streams.
    */
   public HttpServerResponse stream() {
     if (!claim()) {
@@ -307,7 +298,6 @@ public final class Exchange {
     parameters = new RequestParameters(to.template(), pathValues, queryValues);
   }
 
-  /** Notes who asks, and by which key or cookie. */
   void authenticated(Credential caller, PresentedCredential by) {
     credential = caller;
     presentedCredential = by;

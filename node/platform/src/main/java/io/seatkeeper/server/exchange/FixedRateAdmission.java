@@ -26,19 +26,17 @@ public final class FixedRateAdmission {
   private long refusedBefore;
   private long refusedNow;
 
-  /** Admission of so many purchases a second. */
   public FixedRateAdmission(Rate rate) {
     this.perSecond = rate.perSecond();
     this.bucket = rate.isLimited() ? new RateBuckets<>(rate, 1) : null;
   }
 
-  /** Requests refused since the start. */
   public long refused() {
     return refused.sum();
   }
 
   /**
-   * Counts a request that begins something.
+   * Counts a request that begins a purchase.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there were too many
    */
@@ -49,7 +47,6 @@ public final class FixedRateAdmission {
     }
   }
 
-  /** Tells somebody who is not let in when to come back. */
   static ProblemException comeBack(int seconds) {
     return Problem.of(
             ProblemCode.OVERLOADED,
@@ -60,7 +57,7 @@ public final class FixedRateAdmission {
         .thrown();
   }
 
-  /** Lets another one in for a request that passed and turned out to begin nothing. */
+  /** Returns the permit of a request that turned out to begin no purchase. */
   public void giveBack() {
     if (bucket != null) {
       bucket.giveBack(EVERYBODY);

@@ -29,11 +29,10 @@ public record HttpBounds(
   /** Envoy keeps idle connections for an hour, and all other proxies that we know for less. */
   private static final int PROXY_IDLE_MILLIS = 3_700_000;
 
-  /** The defaults. */
   public static final HttpBounds DEFAULT =
       new HttpBounds(8192, 256L * 1024 * 1024, 256, 30_000, 2000, 20_000, 0);
 
-  /** Who joins a line is answered a quarter of a second later, with all others of that time. */
+  /** Queue joins are batched, so each waits a quarter of a second for its response. */
   private static final int JOINS_PER_REQUEST = 4;
 
   public HttpBounds {
@@ -50,7 +49,7 @@ public record HttpBounds(
     }
   }
 
-  /** Bounds of a side that keeps idle connections for as long as usual. */
+  /** Creates limits with the default idle timeouts. */
   public HttpBounds(
       int requestsInProgress,
       long bodyBytes,
@@ -71,7 +70,7 @@ public record HttpBounds(
         PROXY_IDLE_MILLIS);
   }
 
-  /** The same, which keeps idle connections for another time. */
+  /** Returns a copy with other idle timeouts. */
   public HttpBounds keeping(int otherIdleMillis, int otherProxyIdleMillis) {
     return new HttpBounds(
         requestsInProgress,
@@ -85,7 +84,7 @@ public record HttpBounds(
         otherProxyIdleMillis);
   }
 
-  /** How many may wait to be told their place in a line, besides the requests in progress. */
+  /** The limit of pending queue joins, in addition to the requests in progress. */
   public long joinsWaiting() {
     return (long) JOINS_PER_REQUEST * requestsInProgress;
   }

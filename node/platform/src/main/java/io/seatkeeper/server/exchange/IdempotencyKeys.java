@@ -65,12 +65,11 @@ public final class IdempotencyKeys {
     return fingerprint().exact(exchange.credential().retryHash() + " command " + part);
   }
 
-  /** What follows from the request and its idempotency key. */
   public RequestFingerprint fingerprint() {
     return new RequestFingerprint(exchange.idempotencyKey(), digest());
   }
 
-  /** Tells apart what comes under one key. A long body is gone through once for all its parts. */
+  /** Distinguishes requests with the same key. Cached, so that a large body is hashed only once. */
   private byte[] digest() {
     byte[] known = digest;
     if (known == null) {

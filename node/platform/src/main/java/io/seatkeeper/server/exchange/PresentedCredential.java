@@ -17,15 +17,15 @@ sealed interface PresentedCredential {
   /** The query parameter that carries an order's own key. */
   String ORDER_KEY = "key";
 
-  /** Whose it is, if that is known already; does not block. */
+  /** Returns the credential if it is cached and valid; does not block. */
   @Nullable Credential known(ApiKeyCache keys, TimeSource time);
 
-  /** The refusal of what nobody knows. */
+  /** The error for an unrecognised credential. */
   RuntimeException unknown(ApiKeyCache keys);
 
   /**
-   * What a request shows; null when it shows nothing. A key goes before a cookie, and so does an
-   * order's own.
+   * Extracts a request's credential; null if it has none. An API key or an order key takes
+   * precedence over a cookie.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when a key is malformed, or a cookie
    *     comes from another site's page to a route that needs a key
@@ -65,7 +65,7 @@ sealed interface PresentedCredential {
     }
   }
 
-  /** The cookie of a session; whoever changes something must know its token too. */
+  /** A session cookie. Writes also need the session's CSRF token. */
   record Cookie(String text, HttpServerRequest request) implements PresentedCredential {
     @Override
     public @Nullable Credential known(ApiKeyCache keys, TimeSource time) {
@@ -84,7 +84,7 @@ sealed interface PresentedCredential {
       return session.credential();
     }
 
-    /** Whether a request only reads, or brings the session's token. */
+    /** Whether a request only reads, or carries the session's CSRF token. */
     private static boolean mayAsk(Session session, HttpServerRequest request) {
       String brought = request.getHeader(SessionCookie.CSRF);
       return SessionCookie.isRead(request)
@@ -105,8 +105,8 @@ sealed interface PresentedCredential {
   }
 
   /**
-   * The cookie of a session where everybody may ask: whoever is logged in can do at least what a
-   * stranger can, so what is wrong with it makes it as good as none.
+   * A session cookie on a route that allows anonymous callers. An unusable one is ignored, so that
+   * being logged in never reduces access.
    */
   record Pass(String text, Route route, HttpServerRequest request) implements PresentedCredential {
     @Override

@@ -7,10 +7,8 @@ package io.seatkeeper.server.exchange;
  * @param burst requests at once, after a while without any
  */
 public record Rate(int perSecond, int burst) {
-  /** As often as they like. */
   public static final Rate UNLIMITED = new Rate(0, 1);
 
-  /** The highest rate there is. */
   public static final int MOST = 1_000_000;
 
   public Rate {
@@ -19,7 +17,6 @@ public record Rate(int perSecond, int burst) {
     }
   }
 
-  /** Whether there is a limit. */
   public boolean isLimited() {
     return perSecond > 0;
   }

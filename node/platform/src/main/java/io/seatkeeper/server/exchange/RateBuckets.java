@@ -15,10 +15,10 @@ final class RateBuckets<K> {
   private final Map<K, Long> pacedNanos;
 
   /**
-   * Nobody has asked yet.
+   * Creates empty buckets.
    *
-   * @param rate a limited one
-   * @param most callers remembered at once
+   * @param rate must be limited
+   * @param most the number of callers tracked at once
    */
   RateBuckets(Rate rate, int most) {
     this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate.perSecond();
@@ -42,8 +42,7 @@ final class RateBuckets<K> {
   }
 
   /**
-   * The same for one of several who are counted together. The last quarter of the burst is kept for
-   * those who go first.
+   * Counts a request against a shared bucket, whose last quarter is reserved for priority callers.
    */
   synchronized long take(K caller, long nowNanos, boolean first) {
     long most = first ? burstNanos : Math.max(intervalNanos, burstNanos - burstNanos / 4);
@@ -58,18 +57,17 @@ final class RateBuckets<K> {
     return 0;
   }
 
-  /** Whether a caller has asked so little of late that most of its burst is left. */
+  /** Whether at least half of a caller's burst is left. */
   synchronized boolean hasMostLeft(K caller, long nowNanos) {
     Long paced = pacedNanos.get(caller);
     return paced == null || paced - nowNanos <= burstNanos / 2;
   }
 
-  /** Gives one request back that a caller was let through with. */
+  /** Returns one permit to a caller. */
   synchronized void giveBack(K caller) {
     pacedNanos.computeIfPresent(caller, (_, paced) -> paced - intervalNanos);
   }
 
-  /** Callers remembered now. */
   synchronized int size() {
     return pacedNanos.size();
   }

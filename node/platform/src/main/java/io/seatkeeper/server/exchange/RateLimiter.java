@@ -36,7 +36,6 @@ final class RateLimiter {
         limits.publicKey().isLimited() ? new RateBuckets<>(limits.publicKey(), MAX_KEYS) : null;
   }
 
-  /** Requests refused since the start. */
   long refused() {
     return refused.sum();
   }
@@ -44,9 +43,9 @@ final class RateLimiter {
   /**
    * Counts a request.
    *
-   * @param step what it is to a purchase: what prepares one makes a hold token
-   * @param credential the key that it shows, where the route looks at one
-   * @throws io.seatkeeper.server.problem.ProblemException when there were too many
+   * @param step its part in a purchase; one that prepares it issues a hold token
+   * @param credential null if there is none, or the route ignores it
+   * @throws io.seatkeeper.server.problem.ProblemException if it exceeds a limit
    */
   void pass(Exchange exchange, Step step, @Nullable Credential credential) {
     if (credential != null && credential.secret()) {
@@ -87,7 +86,7 @@ final class RateLimiter {
     }
   }
 
-  /** Where a route looks at no key, the secret one counts all the same. */
+  /** Secret keys are exempt even on routes that ignore credentials. */
   private boolean showsSecretKey(HttpServerRequest request) {
     String key = RequestValidator.keyOrNull(request);
     Credential known = key == null ? null : keys.known(key);
@@ -95,8 +94,8 @@ final class RateLimiter {
   }
 
   /**
-   * Refuses a request. Whoever asks too often by themselves hears of it late: a script that takes
-   * no refusal for an answer would else have the node write thousands of them a second.
+   * Builds the 429 error. It is delayed for callers who exceed a limit alone: a script that retries
+   * immediately would otherwise cause thousands of responses per second.
    */
   private RuntimeException tooMany(Exchange exchange, Excess excess) {
     refused.increment();

@@ -57,13 +57,13 @@ public record RateLimits(
         signedBuyers);
   }
 
-  /** The same where anybody may buy. */
+  /** Limits by address alone, without requiring signed buyers. */
   public RateLimits(
       Rate liveAddress, Rate testAddress, Rate publicKey, Rate admission, TrustedProxies proxies) {
     this(liveAddress, testAddress, publicKey, admission, proxies, false);
   }
 
-  /** The same where gateways are connected to a port of their own; 0 for none. */
+  /** Returns a copy that trusts connections to the gateway port; 0 for none. */
   public RateLimits withGatewaysAt(int port) {
     return new RateLimits(
         liveBuyer,

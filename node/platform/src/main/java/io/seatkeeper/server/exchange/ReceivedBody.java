@@ -18,7 +18,7 @@ public final class ReceivedBody {
   private final boolean packed;
 
   /**
-   * A body.
+   * Wraps the received chunks.
    *
    * @param pieces none of them empty
    */
@@ -27,32 +27,31 @@ public final class ReceivedBody {
     this.packed = packed;
   }
 
-  /** Whether there is nothing in it. */
   public boolean isEmpty() {
     return pieces.isEmpty();
   }
 
-  /** What was meant, from its beginning. */
+  /** Opens the uncompressed content from its start. */
   public InputStream open() throws IOException {
     InputStream bytes = new ChunkInputStream(pieces);
     return packed ? new GZIPInputStream(bytes, UNPACKING_BYTES) : bytes;
   }
 
-  /** How many bytes it has unpacked, as gzip says; at least those that have arrived. */
+  /** The uncompressed size that the gzip trailer declares, but at least the stored size. */
   public long bytes() {
     long arrived = packedBytes();
     return packed && arrived > Integer.BYTES ? Math.max(arrived, saidBytes()) : arrived;
   }
 
-  /** How many bytes have arrived, as gzip where it is packed. */
+  /** The size as stored, which may be compressed. */
   public long packedBytes() {
     return pieces.stream().mapToLong(piece -> piece.length).sum();
   }
 
   /**
-   * What has arrived as gzip, whether it came so or not.
+   * Returns the body in gzip, however it was sent.
    *
-   * @throws IllegalStateException when its route takes only short bodies, which are not packed
+   * @throws IllegalStateException if its route takes only small bodies, which are not compressed
    */
   public byte[] packed() {
     if (!packed) {
@@ -62,10 +61,8 @@ public final class ReceivedBody {
   }
 
   /**
-   * Refuses a body that is too long, unpacked. What gzip says of its length may be a lie: so a body
-   * is unpacked to count it, which is much quicker than to read it, and only if that says too much.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when it has more
+   * Rejects a body whose uncompressed size is too large. The gzip trailer may be wrong, so an
+   * excess that it declares is confirmed by decompressing, which is much faster than parsing.
    */
   public void requireAtMost(int bytes) {
     if (packed && packedBytes() > Integer.BYTES && saidBytes() > bytes && hasMoreThan(bytes)) {
@@ -73,7 +70,7 @@ public final class ReceivedBody {
     }
   }
 
-  /** The last four bytes, the lowest first. */
+  /** Reads the gzip trailer's size: the last four bytes, little-endian. */
   private long saidBytes() {
     long said = 0;
     int piece = pieces.size() - 1;
@@ -89,7 +86,7 @@ public final class ReceivedBody {
     return said;
   }
 
-  /** Whether it can be unpacked, to at most so many bytes. */
+  /** Whether it can be decompressed within this size. */
   public boolean isReadable(int bytes) {
     try {
       return !packed || !exceeds(bytes);
@@ -98,7 +95,7 @@ public final class ReceivedBody {
     }
   }
 
-  /** Whether it has more bytes, unpacked; false for what cannot be unpacked. */
+  /** Whether the uncompressed size is larger; false if the body is corrupt. */
   private boolean hasMoreThan(int bytes) {
     try {
       return exceeds(bytes);
@@ -124,7 +121,7 @@ public final class ReceivedBody {
     return type.read(pieces.size() == 1 ? pieces.getFirst() : BodyBuffer.joined(pieces));
   }
 
-  /** Adds what was meant to a digest: the same whether it came packed or not. */
+  /** Hashes the uncompressed content, so that the encoding does not affect the digest. */
   void addTo(MessageDigest digest) {
     if (!packed) {
       pieces.forEach(digest::update);

@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
  * sent. All code that closes a connection because of a request goes through here.
  */
 public final class RequestAborter {
-  /** The caller has its whole answer, and need not send more (RFC 9113, 8.1). */
+  /** The response is complete, and the caller need not send more (RFC 9113, 8.1). */
   private static final long NO_ERROR = 0;
 
-  /** The answer cannot go on. */
+  /** The response cannot be completed. */
   private static final long INTERNAL_ERROR = 2;
 
-  /** Nobody reads the answer. */
+  /** The caller does not read the response. */
   private static final long CANCEL = 8;
 
   private static final long STUCK_MILLIS = TimeUnit.SECONDS.toMillis(30);
@@ -33,23 +33,22 @@ public final class RequestAborter {
   }
 
   /**
-   * Whether the rest of a request is not waited for once it is answered: there may be much of it.
-   * In HTTP/2 a short rest, too, would take one of the connection's few places for as long as its
-   * caller likes.
+   * Whether to abort a request after responding, because its unread body may be large. In HTTP/2
+   * even a small one would occupy one of the connection's few streams indefinitely.
    */
   static boolean isDue(HttpServerRequest request) {
     return !request.isEnded()
         && (isShared(request) ? BodyHeaders.mayCome(request) : BodyHeaders.mayBeLong(request));
   }
 
-  /** Says, before the answer begins, that nothing else is answered where it is the last. */
+  /** Sets {@code Connection: close} in HTTP/1.1. Must precede the response. */
   static void announce(HttpServerRequest request) {
     if (!isShared(request)) {
       request.response().headers().set(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     }
   }
 
-  /** Reads no more of a request whose answer is written. */
+  /** Stops reading a request whose response has been written. */
   static void stopReading(HttpServerRequest request) {
     if (!isShared(request)) {
       var _ = request.connection().close();
@@ -58,14 +57,14 @@ public final class RequestAborter {
     }
   }
 
-  /** Lets the caller see that an answer which has begun stays incomplete. */
+  /** Signals to the caller that a started response is incomplete. */
   public static void breakOff(HttpServerRequest request) {
     var _ = request.response().reset(INTERNAL_ERROR);
   }
 
   /**
-   * Cuts an answer off whose caller does not read it. An orderly end would wait for what was
-   * written before to be read, which may be for ever. On the request's loop only.
+   * Aborts a response that the caller does not read. A graceful close could wait for ever for
+   * earlier writes. On the request's loop only.
    */
   public static void cutOff(HttpServerRequest request) {
     if (isShared(request)) {
@@ -75,7 +74,7 @@ public final class RequestAborter {
     }
   }
 
-  /** A connection that does not even take the few bytes of a reset is read by nobody. */
+  /** Closes a connection that is too stalled to accept even a reset frame. */
   private static void closeUnless(Future<Void> taken, HttpServerRequest request) {
     Context context = Vertx.currentContext();
     if (context != null && !taken.isComplete()) {

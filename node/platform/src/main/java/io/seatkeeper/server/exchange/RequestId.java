@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * a hold token, and keys.
  */
 final class RequestId {
-  /** The header that carries it, in requests and in answers. */
+  /** The header that carries it, in requests and responses. */
   static final CharSequence HEADER = HttpHeaders.createOptimized("x-request-id");
 
   /** Its name in the log. */

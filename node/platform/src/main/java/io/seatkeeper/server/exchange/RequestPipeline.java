@@ -35,13 +35,12 @@ import org.slf4j.MDC;
  * order, then the endpoint. The first stage that rejects a request sends the response.
  */
 public final class RequestPipeline implements RequestListener {
-  /** How many scrapes may be made at once. */
   private static final int SCRAPES = 16;
 
-  /** Less than the second after which whoever asks too often may come back. */
+  /** Delay before a 429 response; shorter than its {@code Retry-After}. */
   private static final long LATE_MILLIS = 250;
 
-  /** The header that carries causal tokens, in answers and in reads. */
+  /** The header that carries causal tokens, in responses and in reads. */
   public static final CharSequence SEATKEEPER_TOKEN =
       HttpHeaders.createOptimized("seatkeeper-token");
 
@@ -67,15 +66,10 @@ public final class RequestPipeline implements RequestListener {
   private volatile boolean draining;
 
   /**
-   * A front before its endpoints.
+   * Creates the pipeline.
    *
-   * @param limits how often callers may ask
-   * @param origins whose pages may read answers
-   * @param tracing decides which requests are traced
-   * @param troubled tells of requests that failed or took long
-   * @param pages the origin at which people open the pages; empty for the one that each request was
-   *     sent to
-   * @param otherPaths takes the paths outside the table, such as the page's files; null for none
+   * @param pages the pages' public origin; empty to use each request's own
+   * @param otherPaths handles the paths outside the table, such as the pages' files; null for none
    */
   public RequestPipeline(
       RouteTable table,
@@ -134,12 +128,11 @@ public final class RequestPipeline implements RequestListener {
     return admissionController.doorway(loop, writer);
   }
 
-  /** Refuses requests from now on; those in progress are answered. */
+  /** Rejects new requests; those in progress complete. */
   public void drain() {
     draining = true;
   }
 
-  /** Every route, in the order they were given. */
   public List<Route> routes() {
     return table.routes();
   }
@@ -269,7 +262,7 @@ public final class RequestPipeline implements RequestListener {
     return said.isEmpty() ? OwnOrigin.of(request) : said;
   }
 
-  /** The hold token behind a text, whose buyer has asked once more. */
+  /** Verifies a hold token, and counts the request against its buyer. */
   HoldToken holdToken(Exchange exchange, String text) {
     Credential credential = exchange.credential();
     HoldToken token = credential.tokens().verify(text);
@@ -346,7 +339,7 @@ public final class RequestPipeline implements RequestListener {
             });
   }
 
-  /** Whoever cannot be answered, for want of memory, learns at once that nothing will come. */
+  /** Resets the response on an error such as lack of memory, so that the caller does not wait. */
   private static void answer(Exchange exchange, Runnable answering) {
     try {
       answering.run();
@@ -356,7 +349,7 @@ public final class RequestPipeline implements RequestListener {
     }
   }
 
-  /** Lets a request that joins a line wait without taking a place from those who buy. */
+  /** Moves a request to the budget for queue joins, so that it takes no capacity from buyers. */
   boolean waitsToJoin() {
     if (!joining.take(1)) {
       return false;
@@ -415,8 +408,8 @@ public final class RequestPipeline implements RequestListener {
   }
 
   /**
-   * Whether somebody asks how the node is. That is answered however full it is: a supervisor that
-   * hears nothing would kill a node that only has much to do.
+   * Whether the path is a health check or a metrics scrape. These are served under any load, or a
+   * supervisor would kill a node that is merely busy.
    */
   public static boolean isSupervision(@Nullable String path) {
     return path != null && (path.startsWith("/health/") || path.equals("/metrics"));

@@ -22,9 +22,9 @@ public final class RequestProgress {
   }
 
   /**
-   * How it was let in to begin a purchase.
+   * The admission of a request that begins a purchase.
    *
-   * @param waitedNanos for how long nobody had looked at it before
+   * @param waitedNanos how long it had waited unread
    */
   record Entry(long nanos, long waitedNanos) {}
 
@@ -42,7 +42,7 @@ public final class RequestProgress {
     return beganNanos;
   }
 
-  /** Whether it waits for a place in a line, or did so. */
+  /** Whether it counts against the budget for queue joins. */
   boolean isJoining() {
     return joining;
   }
@@ -55,7 +55,7 @@ public final class RequestProgress {
     return shard;
   }
 
-  /** Whether the caller of a request that begins a purchase has gone. Any thread may ask. */
+  /** Tracked only for requests that begin a purchase. Any thread may call. */
   public boolean isLeft() {
     return left;
   }
@@ -64,7 +64,6 @@ public final class RequestProgress {
     left = true;
   }
 
-  /** Whether its caller was told to come back: as it should be, and no trouble. */
   boolean isAskedToWait() {
     return askedToWait;
   }
@@ -73,7 +72,6 @@ public final class RequestProgress {
     askedToWait = true;
   }
 
-  /** Whether its refusal is put off. */
   boolean isAnsweredLate() {
     return answeredLate;
   }
@@ -82,7 +80,7 @@ public final class RequestProgress {
     answeredLate = true;
   }
 
-  /** How it was let in; null for what begins nothing, or was not let in. */
+  /** Returns null if the request begins no purchase or was not admitted. */
   @Nullable Entry entryOrNull() {
     return entry;
   }

@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the request line and headers before any of the body is read. */
 public final class RequestValidator {
-  /** The header with a request's idempotency key. */
   static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("idempotency-key");
 
-  /** The header by which simulated fans say what they are. */
+  /** The header that marks requests from simulated fans. */
   static final CharSequence SIMULATION = HttpHeaders.createOptimized("seatkeeper-simulation");
 
   private static final String BEARER = "bearer ";
@@ -32,7 +31,7 @@ public final class RequestValidator {
   private static final Pattern JSON_TYPE =
       Pattern.compile("application/json\\s*(;\\s*charset\\s*=\\s*\"?utf-8\"?\\s*)?");
 
-  /** What browsers and programs call CSV, copied cells and workbooks. */
+  /** The content types of CSV, copied cells and workbooks. */
   private static final Pattern TABLE_TYPE =
       Pattern.compile(
           "(text/(csv|plain|tab-separated-values)"
@@ -42,7 +41,6 @@ public final class RequestValidator {
 
   private RequestValidator() {}
 
-  /** The route that takes the request's method. */
   static Route route(RouteTable.Match match, HttpServerRequest request) {
     HttpMethod method = request.method();
     if (match.routes().isEmpty()) {
@@ -70,7 +68,6 @@ public final class RequestValidator {
     return route;
   }
 
-  /** The query's parameters, decoded. */
   static Map<String, String> query(Route route, @Nullable String query) {
     if (query == null || query.isEmpty() || SeatsioWire.has(route.template())) {
       return Map.of();
@@ -102,7 +99,7 @@ public final class RequestValidator {
     return text.replace('+', ' ');
   }
 
-  /** The text of the key that is shown; null when none is. */
+  /** Returns the API key; null if there is none. Rejects a malformed one. */
   static @Nullable String key(HttpServerRequest request) {
     List<String> headers = request.headers().getAll(HttpHeaders.AUTHORIZATION);
     if (headers.isEmpty()) {
@@ -125,7 +122,7 @@ public final class RequestValidator {
     return header.substring(BEARER.length()).strip();
   }
 
-  /** The text of the key that is shown, if it is one; null otherwise. */
+  /** Returns the API key; null if it is missing or malformed. */
   public static @Nullable String keyOrNull(HttpServerRequest request) {
     String header = request.getHeader(HttpHeaders.AUTHORIZATION);
     if (header == null || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
@@ -165,7 +162,7 @@ public final class RequestValidator {
         .thrown();
   }
 
-  /** Whether a secret key may ask, where everybody may. */
+  /** Whether a secret key applies on a route that also allows anonymous callers. */
   static boolean permits(Route route, HttpServerRequest request, Credential credential) {
     return route.allows(credential.role()) && !isSimulatedInLive(request, credential);
   }
@@ -174,7 +171,7 @@ public final class RequestValidator {
     return credential.mode() == Mode.LIVE && request.headers().contains(SIMULATION);
   }
 
-  /** Keeps simulated fans, who say that they are some, out of live workspaces. */
+  /** Keeps simulated fans out of live workspaces. */
   static void permitSimulation(HttpServerRequest request, Credential credential) {
     if (isSimulatedInLive(request, credential)) {
       throw Problem.of(
@@ -186,7 +183,7 @@ public final class RequestValidator {
     }
   }
 
-  /** Whether a secret key counts for nothing: it is for other things, but everybody may ask. */
+  /** Whether to treat a secret key as anonymous: its role is not allowed, but no key is needed. */
   static boolean isIdle(Route route, Credential credential) {
     return credential.secret()
         && !route.access().needsKey()
@@ -194,7 +191,6 @@ public final class RequestValidator {
         && !route.allows(credential.role());
   }
 
-  /** Refuses a key that the route does not take. */
   static void permit(Route route, Credential credential) {
     if (route.access() == RouteAccess.SECRET && !credential.secret()) {
       throw Problem.of(
@@ -257,7 +253,7 @@ public final class RequestValidator {
         && TABLE_TYPE.matcher(contentType.strip().toLowerCase(Locale.ROOT)).matches();
   }
 
-  /** Refuses what a body's headers say against it. */
+  /** Validates the body's declared length, encoding and type. */
   static void body(Route route, HttpServerRequest request) {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     boolean chunked = request.headers().contains(HttpHeaders.TRANSFER_ENCODING);

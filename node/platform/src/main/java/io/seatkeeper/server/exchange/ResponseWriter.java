@@ -66,16 +66,11 @@ public final class ResponseWriter {
 
   private final AllowedOrigins origins;
 
-  /**
-   * Writes answers.
-   *
-   * @param origins whose pages may read them
-   */
   public ResponseWriter(AllowedOrigins origins) {
     this.origins = origins;
   }
 
-  /** What a browser may know before it asks across origins. */
+  /** The response to a CORS preflight request. */
   static ApiResponse preflight(RouteTable.Match match) {
     boolean forBrowsers =
         match.routes().values().stream().anyMatch(route -> route.access() != RouteAccess.SECRET);
@@ -88,7 +83,7 @@ public final class ResponseWriter {
         : apiResponse;
   }
 
-  /** Says that the body may come, to a caller who asks first. */
+  /** Sends {@code 100 Continue} if the caller expects it and the route takes a body. */
   static void expectation(HttpServerRequest request, boolean takesBody) {
     if (asksFirst(request) && takesBody) {
       request.response().writeContinue();
@@ -96,7 +91,7 @@ public final class ResponseWriter {
   }
 
   /**
-   * Whether the caller sends the body only when it is told that it may come.
+   * Whether the caller waits for {@code 100 Continue} before it sends the body.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when it expects something else
    */
@@ -129,13 +124,12 @@ public final class ResponseWriter {
     end(exchange.request(), apiResponse.contentType(), apiResponse.body());
   }
 
-  /** Sets a header that an answer has of its own. */
   private static void own(String name, String value, MultiMap headers) {
     switch (name) {
       case VARY -> headers.add(name, value);
       case CACHE_CONTROL -> headers.set(name, CacheHeaders.inFull(value));
       case ALLOW_ORIGIN -> {
-        // It does not depend on who asks any more.
+        // The response no longer depends on the origin.
         headers.remove(VARY);
         headers.set(name, value);
       }
@@ -152,15 +146,12 @@ public final class ResponseWriter {
     problem(exchange.request(), problem.ofRequest(exchange.requestId()));
   }
 
-  /**
-   * Has a request carry its name from here on, so that whoever it is forwarded to and who answers
-   * it in the end call it the same.
-   */
+  /** Stores the request's ID in its headers, so that every hop uses the same one. */
   public static void identify(HttpServerRequest request) {
     request.headers().set(RequestId.HEADER, RequestId.of(request));
   }
 
-  /** Answers a request that is no exchange, as a gateway does. */
+  /** Responds to a request that has no {@link Exchange}, as in a gateway. */
   public void answer(HttpServerRequest request, ApiResponse apiResponse) {
     HttpServerResponse response = request.response();
     if (response.closed() || response.ended()) {
@@ -176,7 +167,7 @@ public final class ResponseWriter {
     end(request, apiResponse.contentType(), apiResponse.body());
   }
 
-  /** Refuses a request that is no exchange, as a gateway does. */
+  /** Rejects a request that has no {@link Exchange}, as in a gateway. */
   public void refuse(HttpServerRequest request, Problem problem) {
     HttpServerResponse response = request.response();
     if (response.closed() || response.ended()) {
@@ -187,7 +178,7 @@ public final class ResponseWriter {
     problem(request, problem.ofRequest(requestId));
   }
 
-  /** Tells somebody to come back who wants to begin a purchase, before a request is made of it. */
+  /** Builds the 503 response for a new purchase that is rejected before it reaches Vert.x. */
   FullHttpResponse comeBack(HttpRequest asked, int seconds) {
     String requestId = RequestId.of(asked.headers().get(RequestId.HEADER));
     byte[] body = REJECTIONS.get(seconds - 1).replace(REQUEST_ID_MARK, requestId).getBytes(UTF_8);
@@ -209,7 +200,7 @@ public final class ResponseWriter {
     return new String(problem.toJson(), UTF_8);
   }
 
-  /** The headers of every answer; an answer's own replace them. */
+  /** Sets the headers of every response; a response's own replace them. */
   void usualHeaders(Exchange exchange) {
     Route route = exchange.routeOrNull();
     boolean forBrowsers = route == null || route.access() != RouteAccess.SECRET;
@@ -236,10 +227,9 @@ public final class ResponseWriter {
   }
 
   /**
-   * Refuses what is no proper HTTP request. The answer is whole at once, but ended only when its
-   * caller has gone or had time to: the end closes the connection, and one that closes with bytes
-   * unread is reset, so that the caller meets a broken pipe where the answer should be. Until then
-   * the rest of the request runs into the ground.
+   * Rejects an invalid HTTP request. The response is written at once, but the connection lingers
+   * and discards input: closing it with unread bytes would reset it, and the caller would see a
+   * broken pipe instead of the response.
    */
   public void malformed(HttpServerRequest request) {
     HttpServerResponse response = request.response();
@@ -278,7 +268,7 @@ public final class ResponseWriter {
     }
   }
 
-  /** Sets a problem's status and headers; its body. */
+  /** Sets a problem's status and headers, and returns its body. */
   private static Buffer head(HttpServerRequest request, Problem problem) {
     HttpServerResponse response = request.response();
     response.setStatusCode(problem.status());
@@ -315,8 +305,8 @@ public final class ResponseWriter {
   }
 
   /**
-   * Lets the rest of a refused body run into the ground for a while, so that the caller reads the
-   * answer before the connection ends.
+   * Discards the rest of a rejected body for a while, so that the caller can read the response
+   * before the connection closes.
    */
   private static void discard(HttpServerRequest request) {
     long[] discarded = {0};

@@ -5,7 +5,7 @@ package io.seatkeeper.server.exchange;
  * not all retry at once. Not safe for concurrent use.
  */
 final class RetryAfterSpreader {
-  /** Nobody is sent away for longer; whoever comes then may be told the same again. */
+  /** The longest delay. A caller who returns after it may be rejected again. */
   static final int LONGEST_SECONDS = 30;
 
   private static final int SLOTS = 64;
@@ -15,10 +15,10 @@ final class RetryAfterSpreader {
   private int tooMany;
 
   /**
-   * In how many seconds the next one may come back.
+   * Returns the next caller's retry delay in seconds.
    *
-   * @param nowSecond never less than the time before
-   * @param perSecond how many may come in one second
+   * @param nowSecond must not decrease
+   * @param perSecond the number of retries to schedule in one second
    */
   int next(long nowSecond, int perSecond) {
     forgetUntil(nowSecond);

@@ -37,19 +37,19 @@ public record Route(
     Replay replay,
     Endpoint endpoint) {
 
-  /** What a request is to a purchase. */
+  /** A request's part in a purchase, for admission control and rate limits. */
   public enum Step {
-    /** It prepares one: worth nothing to somebody who is not let in afterwards. */
+    /** Prepares a purchase, which is useless unless the buyer is then admitted. */
     PREPARES,
-    /** It begins one. */
+    /** Begins a purchase. */
     BEGINS,
-    /** Somebody's service tells of many of them over few connections, and is no buyer. */
+    /** Comes from an outside service that reports on many purchases over few connections. */
     REPORTS,
-    /** Anything else, such as what finishes one. */
+    /** Anything else, including the requests that finish a purchase. */
     NONE
   }
 
-  /** What a request with a secret key gets when it is repeated with its idempotency key. */
+  /** The response to a request with a secret key that is repeated with its idempotency key. */
   public enum Replay {
     /**
      * The first response, from the idempotency cache. The default of all that changes something.

@@ -31,10 +31,10 @@ public final class RouteTable {
   }
 
   /**
-   * What a path leads to.
+   * The routes of a path.
    *
-   * @param routes by method; empty when the path leads nowhere
-   * @param values of the path's parameters, decoded, in order
+   * @param routes by method; empty for an unknown path
+   * @param values the decoded path parameters, in order
    */
   record Match(Map<HttpMethod, Route> routes, List<String> values) {
     static final Match NONE = new Match(Map.of(), List.of());
@@ -80,12 +80,11 @@ public final class RouteTable {
     }
   }
 
-  /** Every route, in the order they were given. */
   public List<Route> routes() {
     return routes;
   }
 
-  /** What an undecoded path leads to. */
+  /** Matches a path that is still percent-encoded. */
   Match match(@Nullable String path) {
     if (path == null || path.isEmpty() || path.charAt(0) != '/') {
       return Match.NONE;

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * rejected.
  */
 public final class SessionCookie {
-  /** The cookie's name. */
   public static final String NAME = "seatkeeper-session";
 
   /** The header that every change by a session's cookie must bring. */
@@ -29,12 +28,10 @@ public final class SessionCookie {
 
   private SessionCookie() {}
 
-  /** The header that has a browser keep a session. */
   public static String keep(HttpServerRequest request, Session session, long seconds) {
     return header(request, session.text(), seconds);
   }
 
-  /** The header that has a browser forget its session. */
   public static String forget(HttpServerRequest request) {
     return header(request, "", 0);
   }
@@ -49,14 +46,14 @@ public final class SessionCookie {
         + (isEncrypted(request) ? "; Secure" : "");
   }
 
-  /** Whether the client's connection is, as far as the proxies before this node tell. */
+  /** Whether the client's own connection uses TLS, according to any proxies in between. */
   static boolean isEncrypted(HttpServerRequest request) {
     // A gateway's own connection is encrypted whatever the browser's is: what it says counts.
     String forwarded = request.getHeader(FORWARDED_PROTOCOL);
     return forwarded == null ? request.isSSL() : "https".equalsIgnoreCase(forwarded);
   }
 
-  /** What the cookie of a request holds; null when it has none. */
+  /** Returns the cookie's value; null if the request has none. */
   public static @Nullable String of(HttpServerRequest request) {
     String header = request.getHeader(HttpHeaders.COOKIE);
     if (header == null) {
@@ -71,11 +68,7 @@ public final class SessionCookie {
     return null;
   }
 
-  /**
-   * Refuses what a browser says another site's page asks.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when it does
-   */
+  /** Rejects a request that the browser marks as cross-origin. */
   public static void refuseForeign(HttpServerRequest request) {
     if (isForeign(request)) {
       throw Problem.of(

@@ -23,16 +23,16 @@ public final class TroubledRequests {
   private final LongAdder untold = new LongAdder();
 
   /**
-   * Nothing is told yet.
+   * Creates the log.
    *
-   * @param slowMillis what is long; 0 for never
+   * @param slowMillis the threshold for slow requests; 0 disables it
    */
   public TroubledRequests(long slowMillis) {
     this.slowNanos = slowMillis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(slowMillis);
   }
 
   /**
-   * A request is answered; on its loop.
+   * Logs a request if it failed or was slow. Called on its loop.
    *
    * @param code the problem's code; empty for none
    */
@@ -55,7 +55,7 @@ public final class TroubledRequests {
     }
   }
 
-  /** A node that is not ready says so to whoever asks, every few seconds: nothing has failed. */
+  /** An unready node responds 503 to every health check, which is not a failure. */
   private static boolean isHealth(Exchange exchange) {
     Route route = exchange.routeOrNull();
     return route != null && route.template().startsWith("/health/");

@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
  * send one.
  */
 public final class TrustedProxies {
-  /** None: the address is whoever is connected. */
+  /** Trusts no proxy: the client is the connection's peer. */
   public static final TrustedProxies NONE = new TrustedProxies(List.of(), 0);
 
-  /** How many can be listed. */
   public static final int MOST = 100;
 
   /**
@@ -29,7 +28,7 @@ public final class TrustedProxies {
   private static final int MAX_PORT = 65_535;
   private static final String FORWARDED_FOR = "x-forwarded-for";
 
-  /** What tells that a connection is a proxy's, which sends several callers' requests over it. */
+  /** The headers that reveal a proxy, whose connection carries several callers' requests. */
   private static final List<String> OF_PROXIES = List.of("via", "forwarded", FORWARDED_FOR);
 
   private final List<CidrRange> networks;
@@ -40,7 +39,7 @@ public final class TrustedProxies {
     this.gatewayPort = gatewayPort;
   }
 
-  /** Who has opened a connection. */
+  /** The kinds of peer that open connections. */
   public enum Peer {
     /** Anybody: a buyer, a program, a proxy that nobody has listed. */
     STRANGER,
@@ -67,12 +66,11 @@ public final class TrustedProxies {
     return new TrustedProxies(networks, 0);
   }
 
-  /** The same with whoever is connected to a port that only gateways can be connected to. */
+  /** Returns a copy that also trusts connections to a port that only gateways can use. */
   public TrustedProxies andGatewaysAt(int port) {
     return new TrustedProxies(networks, port);
   }
 
-  /** Who has opened a connection. */
   public Peer peer(HttpConnection connection) {
     if (isGateways(connection.localAddress())) {
       return Peer.GATEWAY;
@@ -108,7 +106,7 @@ public final class TrustedProxies {
       boolean shared = OF_PROXIES.stream().anyMatch(name -> request.headers().contains(name));
       return new ClientConnection(walk.client().address(), shared ? 0 : connected.port());
     }
-    // Where somebody else's proxy is before ours, the port that we hear of is that proxy's.
+    // Behind a third party's proxy, the reported port is that proxy's.
     boolean shared = walk.hops() < walk.told() || request.headers().contains("via");
     int port = walk.client().port();
     boolean nearest = port == 0 && walk.hops() == 1;
@@ -137,8 +135,7 @@ public final class TrustedProxies {
   }
 
   /**
-   * The address a request comes from: who is connected, or, while that is a trusted proxy, who it
-   * says was connected to it.
+   * Returns the client's address: the peer's, followed back through trusted proxies.
    *
    * @param connected the connection's address
    * @param forwarded the values of {@code X-Forwarded-For}, in order
@@ -150,11 +147,11 @@ public final class TrustedProxies {
   }
 
   /**
-   * The way back to a client.
+   * The result of following {@code X-Forwarded-For} back to the client.
    *
-   * @param client who it is, with its port where the header has it
-   * @param hops how many addresses of the header were believed
-   * @param told how many it has
+   * @param client has a port if the header gives one
+   * @param hops the number of addresses that were trusted
+   * @param told the number of addresses in the header
    */
   private record Walk(ClientConnection client, int hops, int told) {}
 

@@ -14,21 +14,20 @@ import java.nio.file.Path;
  * @param key its private key, PKCS#8, not encrypted
  */
 public record HttpsSettings(int port, Path certificate, Path key) {
-  /** The port where nothing else is said. */
+  /** The default port. */
   public static final int PORT = 8443;
 
   static final String EXPIRY = "https.certificate.expiry.timestamp.seconds";
   static final String EXPIRY_MEANS = "When the certificate for browsers expires";
 
-  /** Shows when the certificate for browsers ends. */
   public static void watch(PeerCertificates shown, MetricRegistry metricRegistry) {
     metricRegistry.gauge(EXPIRY, EXPIRY_MEANS, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
   }
 
   /**
-   * Reads the files, and goes on watching them.
+   * Loads the files and watches them for changes.
    *
-   * @throws IOException when they are not right
+   * @throws IOException if they are invalid
    */
   public PeerCertificates open() throws IOException {
     try {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * it, so that no request arrives on a closing connection.
  */
 public final class ConnectionLimits {
-  /** What Vert.x calls its own handler that closes idle connections. */
+  /** The name of Vert.x's channel handler that closes idle connections. */
   private static final String IDLE = "idle";
 
   /** As much as the largest CDNs let people send. */
@@ -24,22 +24,17 @@ public final class ConnectionLimits {
   private final HttpBounds bounds;
   private final TrustedProxies proxies;
 
-  /**
-   * The rules of a node or a gateway.
-   *
-   * @param proxies who may bring many people
-   */
   public ConnectionLimits(HttpBounds bounds, TrustedProxies proxies) {
     this.bounds = bounds;
     this.proxies = proxies;
   }
 
-  /** How long whoever is connected may be silent, as long as nothing more is known of them. */
+  /** The idle timeout of a connection that is not from a trusted proxy or a gateway. */
   int strangersMillis() {
     return bounds.idleMillis();
   }
 
-  /** A connection was made, and no request of it was read yet. On its loop only. */
+  /** Must be called on the connection's loop, before any request is read. */
   void came(HttpConnection connection) {
     if (connection instanceof ConnectionBase base) {
       switch (proxies.peer(connection)) {

@@ -27,7 +27,7 @@ final class ConnectionThrottle {
   private static final int FEWEST = 2;
   private static final int MOST = 256;
 
-  /** What Vert.x calls its own handler. */
+  /** The name of Vert.x's own channel handler. */
   private static final String NEXT = "handler";
 
   private final boolean pacesHoldTokens;
@@ -44,7 +44,7 @@ final class ConnectionThrottle {
     this.pacesHoldTokens = pacesHoldTokens;
   }
 
-  /** A connection was made, and nothing of it was read yet. */
+  /** Must be called before anything is read from the connection. */
   void came(Channel channel) {
     channel.pipeline().addBefore(NEXT, "first-request", new FirstRequest());
   }
@@ -78,7 +78,7 @@ final class ConnectionThrottle {
     var _ = loop.schedule(() -> turn(loop), TURN_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Fewer at a time when the loop was held up since the last turn, else more. */
+  /** Resumes waiting connections: fewer than last time if the loop lagged, and otherwise more. */
   private void turn(EventExecutor loop) {
     long lateNanos =
         EventLoopMailbox.nanos() - turnedNanos - TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS);

@@ -56,7 +56,7 @@ final class Http2ResetLimit extends Http2ConnectionAdapter {
     }
   }
 
-  /** What has come behind the last request is not looked at any more. */
+  /** Requests after the last created stream are ignored. */
   private void end() {
     int last = connection.connection().remote().lastStreamCreated();
     long reason = Http2Error.ENHANCE_YOUR_CALM.code();

@@ -55,10 +55,10 @@ public final class Listeners implements AutoCloseable {
   }
 
   /**
-   * As many event loops as there are processors. Where Linux allows it they use io_uring: one call
-   * for what came and goes on many connections, which saves a quarter of a node's processor time.
-   * Otherwise they use epoll themselves, which tells of all requests that have come: the JDK's
-   * selector tells of 1,024, so that nobody would know how long the others wait.
+   * Creates one event loop per processor. They use io_uring where Linux allows it, which batches
+   * the I/O of many connections and saves a quarter of a node's CPU time. Otherwise they use native
+   * epoll, which reports all ready connections: the JDK's selector reports only 1,024, which would
+   * hide how long the others wait.
    */
   public static Vertx vertx() {
     VertxOptions options =
@@ -135,7 +135,7 @@ public final class Listeners implements AutoCloseable {
   }
 
   /**
-   * Has a handler of its own answer on a further port.
+   * Serves an additional plain HTTP port with its own handler.
    *
    * @throws IOException when it cannot be listened on
    */
@@ -151,7 +151,6 @@ public final class Listeners implements AutoCloseable {
     };
   }
 
-  /** The port it listens on. */
   public int port() {
     return servers.getFirst().actualPort();
   }
@@ -182,7 +181,7 @@ public final class Listeners implements AutoCloseable {
         .setHttp2ClearTextEnabled(false)
         .setIdleTimeout(limits.strangersMillis())
         .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-        // It would count what all people of a proxy do together: the rules have one of their own.
+        // It would count all clients of a proxy together; Http2ResetLimit applies instead.
         .setHttp2RstFloodMaxRstFramePerWindow(0)
         .setMaxInitialLineLength(MAX_LINE_BYTES)
         .setMaxHeaderSize(MAX_HEADER_BYTES)
@@ -192,7 +191,7 @@ public final class Listeners implements AutoCloseable {
         .setHandle100ContinueAutomatically(false);
   }
 
-  /** Answers the name under which Vert.x knows the listeners. */
+  /** Returns the Vert.x deployment ID. */
   private static String listen(
       Vertx vertx,
       SocketAddress address,

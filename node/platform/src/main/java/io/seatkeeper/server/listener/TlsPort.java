@@ -4,7 +4,6 @@ import io.vertx.core.http.HttpServerOptions;
 
 /** An additional port that accepts the same requests over TLS. */
 public interface TlsPort {
-  /** The address it listens on. */
   String host();
 
   int port();

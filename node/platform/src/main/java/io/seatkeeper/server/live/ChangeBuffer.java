@@ -23,7 +23,7 @@ final class ChangeBuffer {
     this.mostChanges = mostChanges;
   }
 
-  /** Drops all that waits, and tells the taker: changes have passed by unseen. */
+  /** Drops all buffered changes, and notifies the consumer of the gap. */
   synchronized void lose() {
     waiting = new ArrayList<>();
     waitingChanges = 0;
@@ -31,13 +31,13 @@ final class ChangeBuffer {
     notifyAll();
   }
 
-  /** What one log entry changed. */
+  /** The changes of one log entry. */
   record Entry(long index, List<Change> changes) {}
 
   /**
-   * What waited.
+   * The drained entries.
    *
-   * @param lost whether changes before these were dropped, or passed by unseen
+   * @param lost whether earlier changes were dropped or missed
    */
   record Taken(List<Entry> entries, boolean lost) {}
 
@@ -51,7 +51,7 @@ final class ChangeBuffer {
     }
   }
 
-  /** Takes all that waits; waits for something, but not longer than {@code mostNanos}. */
+  /** Drains the buffer, waiting up to the timeout if it is empty. */
   synchronized Taken take(long mostNanos) throws InterruptedException {
     long end = time.nanos() + mostNanos;
     long left = mostNanos;

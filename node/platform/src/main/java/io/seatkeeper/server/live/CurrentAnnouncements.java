@@ -19,20 +19,18 @@ final class CurrentAnnouncements {
   private volatile Known known;
 
   /**
-   * What was read of an event.
+   * The announcements at one version of the event.
    *
-   * @param version the event's version then
-   * @param documents for each announcement, what writes its document
+   * @param documents the JSON writer of each announcement
    */
   record Known(long version, List<Supplier<byte[]>> documents) {}
 
-  /** What was read first. */
   CurrentAnnouncements(List<LiveAnnouncement> announcements, Known known) {
     this.announcements = announcements;
     this.known = known;
   }
 
-  /** Copies what is to be told of an event; runs under the shard's lock. */
+  /** Copies an event's announcements; runs under the shard's lock. */
   static Known read(List<LiveAnnouncement> announcements, ShardView view, EventView event) {
     List<Supplier<byte[]>> documents = new ArrayList<>(announcements.size());
     for (LiveAnnouncement each : announcements) {
@@ -41,24 +39,22 @@ final class CurrentAnnouncements {
     return new Known(event.version(), documents);
   }
 
-  /** Takes what was read, unless something later is known already. */
+  /** Ignores a snapshot that is older than the current one. */
   synchronized void learn(Known read) {
     if (read.version() >= known.version()) {
       known = read;
     }
   }
 
-  /** Whether something is to be told after these changes. */
   boolean concern(List<Change> changes) {
     return announcements.stream().anyMatch(each -> isAfter(each, changes));
   }
 
-  /** The messages that are to be told after these changes. */
   List<Buffer> after(List<Change> changes) {
     return messages(each -> isAfter(each, changes));
   }
 
-  /** The messages for who begins to watch, or starts over. */
+  /** The messages for a watcher that connects or resynchronises. */
   List<Buffer> greeting() {
     return messages(LiveAnnouncement::greets);
   }

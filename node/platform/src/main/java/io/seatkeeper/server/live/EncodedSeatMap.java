@@ -72,7 +72,6 @@ public final class EncodedSeatMap {
     return false;
   }
 
-  /** The JSON document. */
   public byte[] json(long ageMillis) {
     byte[] end = ending(ageMillis);
     byte[] json = new byte[beginning.length + end.length];

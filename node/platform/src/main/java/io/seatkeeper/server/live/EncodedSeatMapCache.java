@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * not copied at all. Safe for concurrent use.
  */
 public final class EncodedSeatMapCache {
-  /** How old a map may be that is handed out without asking the shard. */
+  /** The maximum age of a map that is served without reading the shard. */
   public static final int PAUSE_MILLIS = 20;
 
-  /** How many events' maps are kept; the one unused for longest makes room. */
+  /** The cache's capacity; the least recently used map is evicted. */
   public static final int MAX_EVENTS = 256;
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
@@ -60,16 +60,16 @@ public final class EncodedSeatMapCache {
    * @param takenNanos when, by the clock of {@link System#nanoTime()}
    */
   public record Reading(EncodedSeatMap map, long index, long takenNanos) {
-    /** How old the map may be, at a reading of {@link System#nanoTime()}. */
+    /** The map's maximum age at a reading of {@link System#nanoTime()}. */
     public long ageMillis(long nowNanos) {
       return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - takenNanos));
     }
   }
 
   /**
-   * An event's map.
+   * Returns an event's map.
    *
-   * @param seen what this node has caught up with and the map must show; null for anything
+   * @param seen a position that this node has reached and the map must include; null for any
    * @return completes on some other thread; exceptionally with {@link EventUnknownException}, or
    *     with what {@link Shard#read} throws
    */
@@ -90,12 +90,11 @@ public final class EncodedSeatMapCache {
     return having == null ? shards.getFirst() : having;
   }
 
-  /** Forgets an event's map: the event has come to another shard. */
+  /** Called when the event has moved to another shard. */
   void forget(String event) {
     entries.remove(event);
   }
 
-  /** How many events' maps are kept now. */
   int kept() {
     return entries.size();
   }
@@ -124,7 +123,7 @@ public final class EncodedSeatMapCache {
     }
   }
 
-  /** One event's map, and who is taking it. */
+  /** One event's map and its pending refreshes. */
   private final class Entry {
     private final String key;
     private final Shard shard;
@@ -133,7 +132,7 @@ public final class EncodedSeatMapCache {
     private @Nullable Flight flight;
     private @Nullable Flight next;
 
-    /** One time the map is taken, and who waits for it. */
+    /** One refresh, shared by all callers that wait for it. */
     private static final class Flight {
       private final CompletableFuture<Reading> reading = new CompletableFuture<>();
       private boolean begun;
@@ -214,7 +213,7 @@ public final class EncodedSeatMapCache {
       }
     }
 
-    /** Waits until the last map is old enough; from then on nobody joins. */
+    /** Waits until the last map is old enough; later fresh reads need the next refresh. */
     private @Nullable Reading begin(Flight flown) {
       Reading last;
       synchronized (this) {
@@ -262,9 +261,9 @@ public final class EncodedSeatMapCache {
   }
 
   /**
-   * What a look at the shard found.
+   * The result of reading the shard.
    *
-   * @param copy null when the event is as it was
+   * @param copy null if the event is unchanged
    */
   private record Look(long index, @Nullable EventMapSnapshot copy) {}
 }

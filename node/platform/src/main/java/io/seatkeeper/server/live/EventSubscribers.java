@@ -16,16 +16,15 @@ final class EventSubscribers {
   private final CurrentAnnouncements currentAnnouncements;
   private final List<Group> groups = new CopyOnWriteArrayList<>();
 
-  /** The event's, as far as its last map or message has shown it. */
+  /** The event's venue as of its last map or message. */
   private volatile Venue venue;
 
-  /** How many have entered; changed by the feed's map of channels only, key by key. */
+  /** Changed only within the feed's atomic update of this event's map entry. */
   private int entered;
 
-  /** Of the feed's thread only. */
+  /** Confined to the feed's thread. */
   private List<String> statuses;
 
-  /** Nobody yet. */
   EventSubscribers(
       int event, Venue venue, List<String> statuses, CurrentAnnouncements currentAnnouncements) {
     this.event = event;
@@ -42,7 +41,7 @@ final class EventSubscribers {
     return venue;
   }
 
-  /** The event has another chart: whoever watches needs a whole map. */
+  /** After a change of chart, every watcher needs a full map. */
   void renew(Venue newer) {
     venue = newer;
   }
@@ -60,12 +59,12 @@ final class EventSubscribers {
     return this;
   }
 
-  /** How many have entered; asked as they are changed. */
+  /** Must be called within the feed's atomic update of this event's map entry. */
   int entered() {
     return entered;
   }
 
-  /** Null when nobody is left. */
+  /** Returns null once no watcher is left. */
   @Nullable EventSubscribers exit() {
     entered--;
     return entered == 0 ? null : this;

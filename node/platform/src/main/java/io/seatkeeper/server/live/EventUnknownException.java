@@ -11,7 +11,6 @@ public final class EventUnknownException extends RuntimeException {
     this.event = event;
   }
 
-  /** The key that was asked for. */
   public String event() {
     return event;
   }

@@ -16,7 +16,6 @@ public final class LiveCounters {
 
   LiveCounters() {}
 
-  /** Who watches now. */
   public int watchers() {
     return watching.get();
   }
@@ -31,22 +30,22 @@ public final class LiveCounters {
     return encoded.sum();
   }
 
-  /** How often a watcher got a whole map again. */
+  /** Full maps resent to watchers. */
   public long resyncs() {
     return resynchronised.sum();
   }
 
-  /** How often a returning watcher got just what it had missed. */
+  /** Reconnections that received only the missed changes. */
   public long resumptions() {
     return resumed.sum();
   }
 
-  /** How often changes were dropped because too many waited, or passed by unseen. */
+  /** Times that changes were dropped from a full buffer, or missed. */
   public long overflows() {
     return overflowed.sum();
   }
 
-  /** How often somebody was turned away. */
+  /** Connections rejected at the limit of watchers. */
   public long refusals() {
     return refused.sum();
   }

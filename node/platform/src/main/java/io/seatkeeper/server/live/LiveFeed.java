@@ -38,7 +38,7 @@ public final class LiveFeed implements AutoCloseable {
   /** The header in which a gateway says how many watch an event there. */
   public static final String WATCHING = "seatkeeper-watching";
 
-  /** Who waits longer for a turn at the trails gets the map that all share. */
+  /** A watcher that waits longer to read the audit log gets the shared full map instead. */
   private static final long LONGEST_TURN_MILLIS = 2_000;
 
   private final TimeSource time;
@@ -49,15 +49,14 @@ public final class LiveFeed implements AutoCloseable {
   private final LiveCounters counters = new LiveCounters();
   private final ShardRouter.PerShard<ShardFeed> feeds;
 
-  /** Who may read a trail at once: all come back together when a node has died. */
+  /** Limits concurrent reads of audit logs: all watchers reconnect together after a node fails. */
   private final Semaphore resumptions =
       new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
   /**
-   * A feed of every shard's events.
+   * Creates a feed of every shard's events.
    *
-   * @param executor where state and audit trails are read; its threads may wait
-   * @param announcements what is told of events besides their maps
+   * @param executor reads the state and the audit logs; its threads may block
    */
   public LiveFeed(
       ShardRouter router,
@@ -79,7 +78,9 @@ public final class LiveFeed implements AutoCloseable {
             ShardFeed::close);
   }
 
-  /** Who watched the event where it was comes back, and is shown it where it is. */
+  /**
+   * Disconnects the watchers on the event's previous shard, so that they reconnect to the new one.
+   */
   private void arrived(Shard there, EventChanged event) {
     cache.forget(event.detail());
     for (ShardFeed feed : feeds.all()) {
@@ -89,29 +90,26 @@ public final class LiveFeed implements AutoCloseable {
     }
   }
 
-  /** How many watch an event on this node. */
   public int watchers(int event) {
     return feeds.all().stream().mapToInt(feed -> feed.watchers(event)).sum();
   }
 
-  /** How old what this node shows of an event may be: more than 0 when it is cut off. */
+  /** The maximum staleness of this node's view of an event; above 0 if the node is cut off. */
   public long ageMillis(String event) {
     return feedOf(event).ageMillis();
   }
 
-  /** What the feed has done. */
   public LiveCounters counters() {
     return counters;
   }
 
   /**
-   * Answers a request with an event's changes until one side ends it. Called on the request's event
-   * loop.
+   * Streams an event's changes until either side ends it. Called on the request's event loop.
    *
    * @param event the event's key
    * @param lastEventId the id of the last message the caller has seen; null for none
-   * @param open gives the request's response; called once, when it is sure that it will be used
-   * @return completes on the event loop once the answer has begun; fails, with nothing written,
+   * @param open supplies the response; called once, and only if it will be used
+   * @return completes on the event loop once the response has begun; fails, with nothing written,
    *     with {@link TooManyWatchersException}, {@link EventUnknownException} or what {@link
    *     Shard#read} throws
    */
@@ -160,7 +158,7 @@ public final class LiveFeed implements AutoCloseable {
     throw new IllegalStateException("the shard does not belong to the router");
   }
 
-  /** What is known of a watcher before its answer begins. */
+  /** A watcher whose response has not begun yet. */
   private record Opening(
       ShardFeed feed,
       EventSubscribers channel,
@@ -217,7 +215,7 @@ public final class LiveFeed implements AutoCloseable {
     }
   }
 
-  /** A gateway is told, too, when it knows enough to have others join whom it sends this to. */
+  /** A gateway also gets a marker once it has enough to share the stream with further clients. */
   private static LongFunction<List<Buffer>> greeting(
       EventSubscribers channel, HttpServerRequest request) {
     if (!request.headers().contains(SHARED)) {
@@ -254,7 +252,7 @@ public final class LiveFeed implements AutoCloseable {
     }
   }
 
-  /** All of these handlers may be called, by the one event loop. */
+  /** Several close handlers may fire, all on the same event loop. */
   private static Runnable once(Runnable action) {
     return new Runnable() {
       private boolean done;
@@ -269,7 +267,7 @@ public final class LiveFeed implements AutoCloseable {
     };
   }
 
-  /** Ends every answer and stops. */
+  /** Ends every stream and stops. */
   @Override
   public void close() {
     feeds.close();

@@ -18,11 +18,9 @@ public record LiveFeedLimits(
     long heartbeatMillis,
     long lagMillis,
     int resumeChanges) {
-  /** The defaults. */
   public static final LiveFeedLimits DEFAULT =
       new LiveFeedLimits(20_000, 262_144, 50, 10_000, 60_000, 5_000);
 
-  /** The same for another number of watchers. */
   public LiveFeedLimits withWatchers(int others) {
     return new LiveFeedLimits(
         others, bufferedChanges, pauseMillis, heartbeatMillis, lagMillis, resumeChanges);

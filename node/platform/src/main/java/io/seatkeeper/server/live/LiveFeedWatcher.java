@@ -54,12 +54,11 @@ final class LiveFeedWatcher {
   }
 
   /**
-   * A watcher that has seen nothing yet.
+   * Creates a watcher that has seen nothing yet.
    *
-   * @param freshMap asks for the event's map as it is now
-   * @param ageMillis how old what this node shows may be
-   * @param greeting what is to be told besides a map of that version
-   * @param cutOff closes the connection without waiting for what has not been read
+   * @param ageMillis the maximum staleness of this node's state
+   * @param greeting the messages that follow a map of a given version
+   * @param cutOff closes the connection without waiting for unread data
    */
   LiveFeedWatcher(
       Context context,
@@ -84,12 +83,11 @@ final class LiveFeedWatcher {
     this.counters = counters;
   }
 
-  /** Begins with a whole map. */
   void begin() {
     requestMap(null);
   }
 
-  /** Begins with what was missed; null for a whole map, because too much was. */
+  /** Starts with the missed changes, or with a full map if they are null. */
   void resume(@Nullable EncodedChanges missed) {
     if (state != State.WAITING) {
       return;
@@ -115,7 +113,7 @@ final class LiveFeedWatcher {
     }
   }
 
-  /** Takes what is to be told besides the map; who gets a map later is told then. */
+  /** Sends announcements if the watcher is live; otherwise they follow its next map. */
   void tell(List<Buffer> messages) {
     if (state == State.LIVE) {
       if (response.writeQueueFull()) {
@@ -126,7 +124,6 @@ final class LiveFeedWatcher {
     }
   }
 
-  /** Learns that messages were dropped before they came here. */
   void lose() {
     switch (state) {
       case WAITING -> {
@@ -139,9 +136,9 @@ final class LiveFeedWatcher {
   }
 
   /**
-   * Shows that the map is live; gives the connection up when nobody reads from it.
+   * Sends a heartbeat, or closes a connection that has lagged for too long.
    *
-   * @param current whether the map shows what is: without that nothing is said, and it grows old
+   * @param current whether the node is up to date; if not, nothing is sent and the map ages
    */
   void heartbeat(long nowNanos, boolean current) {
     if (state == State.LIVE) {
@@ -158,7 +155,7 @@ final class LiveFeedWatcher {
     }
   }
 
-  /** Ends the answer; the browser comes back with the last id it has seen. */
+  /** Ends the stream; the browser reconnects with the last id it has seen. */
   void end() {
     if (state != State.GONE) {
       state = State.GONE;
@@ -168,7 +165,6 @@ final class LiveFeedWatcher {
     }
   }
 
-  /** Stops, because the connection is gone. */
   void gone() {
     state = State.GONE;
     pending.clear();

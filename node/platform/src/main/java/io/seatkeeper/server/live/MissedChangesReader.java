@@ -28,7 +28,7 @@ final class MissedChangesReader {
   /** Three statuses every watcher knows without being told. */
   private static final int WELL_KNOWN_STATUSES = 3;
 
-  /** A page may be empty while more follow; so many are looked at. */
+  /** Bounds the search, because a page may be empty although more follow. */
   private static final int MAX_PAGES = 64;
 
   private MissedChangesReader() {}
@@ -111,8 +111,8 @@ final class MissedChangesReader {
   }
 
   /**
-   * Whether a change goes on where the ones before it ended: not where the event began, has got
-   * another chart, was deleted, or was on another shard meanwhile, whose trail is not here.
+   * Whether a change continues the previous ones. It does not if the event was created, changed its
+   * chart, was undeleted, or has been on another shard, whose audit log is not here.
    */
   private static boolean follows(List<Change> before, Change change) {
     boolean arrives =
@@ -126,8 +126,8 @@ final class MissedChangesReader {
   }
 
   /**
-   * Whether a watcher has seen the event's last change. The event shows a change a moment before
-   * its trail does.
+   * Whether a watcher has seen the event's last change, which reaches the audit log slightly later
+   * than the state.
    */
   private static boolean hasSeen(Shard shard, int event, Known known, CausalToken token) {
     AuditQuery last =
@@ -137,7 +137,7 @@ final class MissedChangesReader {
     return !records.isEmpty() && records.getFirst().index() <= token.index();
   }
 
-  /** The version and statuses of an event before its trail is read. */
+  /** The version and statuses of an event before its audit log is read. */
   private record Known(long version, List<String> statuses) {}
 
   private static @Nullable Known known(@Nullable EventView event) {

@@ -39,7 +39,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   /** A pause for each watcher: at most 20,000 messages are written a second. */
   private static final long PAUSE_NANOS_A_WATCHER = 50_000;
 
-  /** When a heartbeat that could not be sent is tried again: maps age meanwhile. */
+  /** The delay before a skipped heartbeat is retried; maps age meanwhile. */
   private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final TimeSource time;
@@ -53,14 +53,13 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   private final Shard.Subscription subscription;
   private final Thread thread;
 
-  /** When this node was last seen to have what its leader has; null before. */
+  /** The last time that this node was caught up with its leader; null if never. */
   private volatile @Nullable Long currentNanos;
 
   /**
-   * A feed of a shard's events.
+   * Starts a feed of a shard's events.
    *
-   * @param announcements what is told of events besides their maps
-   * @param arrivals hears on the apply thread of each event that came from another shard
+   * @param arrivals called on the apply thread for each event that has moved to this shard
    */
   ShardFeed(
       Shard shard,
@@ -114,10 +113,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     buffer.lose();
   }
 
-  /**
-   * How old what is read here may be: a node that hears no leader, or lacks much of what it has,
-   * shows what was. Rather too old than too young.
-   */
+  /** The staleness of a node that has no leader or lags far behind it. Errs on the high side. */
   long ageMillis() {
     ShardStatus status = shard.status();
     long now = time.nanos();
@@ -131,7 +127,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
         : Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - current));
   }
 
-  /** Enters the channel of an event; its changes are carried from now on. Null: no such event. */
+  /** Subscribes to an event's changes; returns null if there is no such event. */
   @Nullable EventSubscribers enter(String key) {
     EventSubscribers fresh = shard.read(view -> channel(view, view.eventByKey(key)));
     if (fresh == null) {
@@ -139,7 +135,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     }
     EventSubscribers eventSubscribers =
         channels.compute(fresh.event(), (_, known) -> (known == null ? fresh : known).enter());
-    // Between the reading above and the entering, changes passed by unseen.
+    // Changes between the read above and the subscription were missed.
     learn(eventSubscribers, eventSubscribers == fresh);
     return eventSubscribers;
   }
@@ -155,15 +151,14 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
                 announcements, CurrentAnnouncements.read(announcements, view, event)));
   }
 
-  /** Reads again what is told besides the map. */
   private void learnNotices(EventSubscribers eventSubscribers) {
     learn(eventSubscribers, false);
   }
 
   /**
-   * The same.
+   * Rereads the event's announcements.
    *
-   * @param venue whether to read the venue, too: not while somebody has a map of the one before
+   * @param venue whether to reread the venue too; not while a watcher keeps a map of the old one
    */
   private void learn(EventSubscribers eventSubscribers, boolean venue) {
     CurrentAnnouncements.Known read =
@@ -183,7 +178,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     }
   }
 
-  /** Ends the answers to who watches an event here: it goes on elsewhere. */
+  /** Ends the streams of an event that has moved to another shard. */
   void moved(int event) {
     EventSubscribers eventSubscribers = channels.get(event);
     if (eventSubscribers != null) {
@@ -191,7 +186,6 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     }
   }
 
-  /** How many watch an event here. */
   int watchers(int event) {
     int[] watchers = {0};
     channels.computeIfPresent(
@@ -251,7 +245,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     }
   }
 
-  /** Has everyone get a whole map, and what is told besides it as it is now. */
+  /** Sends every watcher a full map and the current announcements. */
   private void startOver() {
     channels.values().forEach(this::startOver);
   }
@@ -308,8 +302,8 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
   }
 
   /**
-   * The changes behind the last gap. Nobody watched while those in a gap happened; whoever watches
-   * now knows them already, and what is older than they are must not be told again.
+   * Returns the changes after the last gap. Nobody watched during a gap, so current watchers
+   * already have its changes and must not get older ones.
    */
   private static List<Change> unbroken(List<Change> changes) {
     int first = changes.size() - 1;
@@ -320,7 +314,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     return changes.subList(first, changes.size());
   }
 
-  /** Looks statuses up that the channel has not met; false when there are none. */
+  /** Reloads the status names if a change has an unknown one, and returns whether it did. */
   private boolean learnStatuses(EventSubscribers eventSubscribers, List<Change> changes) {
     List<String> known = eventSubscribers.statuses();
     boolean unknown =
@@ -349,7 +343,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
     }
   }
 
-  /** Stops carrying, and ends what is being watched. */
+  /** Stops delivery and ends all streams. */
   @Override
   public void close() {
     subscription.close();

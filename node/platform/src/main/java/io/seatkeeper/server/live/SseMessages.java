@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** The feed's messages as server-sent events. Nothing in them needs escaping. */
 final class SseMessages {
-  /** How long a browser waits before it comes back. */
+  /** The browser's reconnection delay. */
   private static final int RETRY_MILLIS = 1000;
 
   static final Buffer OPENING = buffer("retry: " + RETRY_MILLIS + "\n\n");
@@ -25,37 +25,33 @@ final class SseMessages {
 
   private SseMessages() {}
 
-  /** A heartbeat to who did not hear the ones before. */
+  /** A heartbeat with the map's age, for a watcher that missed the earlier ones. */
   static Buffer heartbeat(long ageMillis) {
     return buffer("event: heartbeat\ndata: {\"ageMillis\":" + ageMillis + "}\n\n");
   }
 
-  /**
-   * Tells a gateway that it has all there is to tell up to a version. To others it is a comment.
-   */
+  /** Tells a gateway that it has everything up to a version. Other clients see a comment. */
   static Buffer told(long version) {
     return buffer(": told " + version + "\n\n");
   }
 
-  /** What stands before a whole map. */
   static Buffer snapshotHead(EncodedSeatMap map) {
     return buffer("id: " + map.token() + "\nevent: snapshot\ndata: ");
   }
 
-  /** What stands after the shared part of a whole map. */
+  /** The bytes that follow the shared part of a full map. */
   static Buffer snapshotTail(long ageMillis) {
     return Buffer.buffer(EncodedSeatMap.ending(ageMillis)).appendString("\n\n");
   }
 
   /**
-   * Changes of one event, of each object only the last.
+   * Encodes one event's changes, keeping only the last for each object.
    *
-   * @param token what a watcher has seen with them
-   * @param venue the event's venue
+   * @param token the watcher's position after them
    * @param changes in order, at least one
-   * @param statuses names of all status codes
-   * @param tellStatuses whether watchers may not know them
-   * @param ageMillis how old they may be: more than 0 while the node catches up
+   * @param statuses the names of all status codes
+   * @param tellStatuses whether to include those names, because watchers may not know them
+   * @param ageMillis their maximum staleness; above 0 while the node catches up
    */
   static EncodedChanges changes(
       CausalToken token,
@@ -71,7 +67,7 @@ final class SseMessages {
       switch (change) {
         case ObjectChanged object -> last.put(object.object(), object);
         case OrderChanged order -> {
-          // Nobody but its buyer and the organiser is to know.
+          // Orders are private to the buyer and the organiser.
         }
         case EventChanged event -> {
           fenced |= event.fact() == EventFact.FENCED;
@@ -107,7 +103,6 @@ final class SseMessages {
     return new EncodedChanges(from, version, ended, buffer(text.append("}\n\n").toString()));
   }
 
-  /** Something that is told besides the map. */
   static Buffer notice(String name, byte[] json) {
     return buffer("event: " + name + "\ndata: ").appendBytes(json).appendString("\n\n");
   }

@@ -58,7 +58,7 @@ public record Problem(
   @Json
   public record DrawingFault(String place, String label, String message, String code) {}
 
-  /** A refusal by the edge. */
+  /** A rejection by the HTTP layer. */
   public static Problem of(ProblemCode code, String detail) {
     return new Problem(
         EXPLAINED_AT + code.name(),
@@ -77,17 +77,16 @@ public record Problem(
         null);
   }
 
-  /** Whether it is this refusal by the engine. */
   public boolean is(Rejection rejection) {
     return number != null && number == rejection.number();
   }
 
-  /** A refusal by the engine. */
+  /** A rejection by the engine. */
   public static Problem of(Refused refused) {
     return of(refused.rejection(), refused.subject());
   }
 
-  /** A refusal in the engine's words, about {@code subject}. */
+  /** A rejection with the engine's message about {@code subject}. */
   public static Problem of(Rejection rejection, String subject) {
     int status = statusOf(rejection.kind());
     return new Problem(
@@ -107,12 +106,11 @@ public record Problem(
         null);
   }
 
-  /** What was remembered for a day does not leave within a second. */
+  /** A full idempotency cache keeps its entries for a day, so a second would be too short. */
   private static int retryAfterSeconds(Rejection rejection) {
     return rejection == Rejection.REQUEST_LOG_FULL ? 30 : 1;
   }
 
-  /** The HTTP status for a sort of rejection. */
   public static int statusOf(Rejection.Kind kind) {
     return switch (kind) {
       case INVALID -> 400;
@@ -124,18 +122,17 @@ public record Problem(
     };
   }
 
-  /** What a rejection means in general. */
   public static String titleOf(Rejection rejection) {
     String words = rejection.name().replace('_', ' ').toLowerCase(Locale.ROOT);
     return Character.toUpperCase(words.charAt(0)) + words.substring(1) + '.';
   }
 
-  /** The same, about one field, header or parameter. */
+  /** Returns a copy that names a field, header or parameter. */
   public Problem about(String aboutField) {
     return copyWith(copy -> copy.field = aboutField);
   }
 
-  /** The same, about a place in the body. */
+  /** Returns a copy with a JSON pointer into the body, whose last segment becomes the field. */
   public Problem at(String place) {
     String last = place.substring(place.lastIndexOf('/') + 1);
     return copyWith(
@@ -145,37 +142,31 @@ public record Problem(
         });
   }
 
-  /** The same, naming the labels or keys it is about. */
+  /** Returns a copy that names the affected labels or keys. */
   public Problem naming(List<String> labels) {
     return copyWith(copy -> copy.objects = List.copyOf(labels));
   }
 
-  /** The same, saying when to ask again. */
   public Problem retryAfter(int seconds) {
     return copyWith(copy -> copy.retryAfterSeconds = seconds);
   }
 
-  /** The same, naming the methods that the path takes. */
   public Problem allowing(String methods) {
     return copyWith(copy -> copy.allow = methods);
   }
 
-  /** The same, with a drawing's faults. */
   public Problem with(List<DrawingFault> drawingFaults) {
     return copyWith(copy -> copy.faults = List.copyOf(drawingFaults));
   }
 
-  /** The same, with what would make a seat list clear; null for nothing. */
   public Problem asking(@Nullable SeatListImportQuestion asked) {
     return copyWith(copy -> copy.question = asked);
   }
 
-  /** The same, as the answer to one request. */
   public Problem ofRequest(String id) {
     return copyWith(copy -> copy.requestId = id);
   }
 
-  /** This problem thrown. */
   public ProblemException thrown() {
     return new ProblemException(this);
   }

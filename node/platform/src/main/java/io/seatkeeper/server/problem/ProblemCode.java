@@ -136,12 +136,10 @@ public enum ProblemCode {
     this.title = title;
   }
 
-  /** The HTTP status it is answered with. */
   public int status() {
     return status;
   }
 
-  /** What it means in general. */
   public String title() {
     return title;
   }

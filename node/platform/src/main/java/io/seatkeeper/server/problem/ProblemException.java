@@ -11,7 +11,6 @@ public class ProblemException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** What is answered. */
   public Problem problem() {
     return problem;
   }

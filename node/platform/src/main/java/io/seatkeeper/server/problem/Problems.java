@@ -22,7 +22,7 @@ public final class Problems {
 
   private Problems() {}
 
-  /** What a caller is told about a failure of any kind; an unforeseen one is logged. */
+  /** Maps any failure to an error response, and logs unexpected ones. */
   public static Problem of(Throwable failure) {
     Throwable cause = failure;
     while ((cause instanceof CompletionException || cause instanceof ExecutionException)
@@ -73,12 +73,10 @@ public final class Problems {
         .retryAfter(Math.max(1, seconds));
   }
 
-  /** There is no such event. */
   public static Problem eventUnknown(String key) {
     return Problem.of(Rejection.EVENT_UNKNOWN, key);
   }
 
-  /** There are no such objects. */
   public static Problem objectsUnknown(List<String> labels) {
     return Problem.of(Rejection.OBJECT_UNKNOWN, String.join(", ", labels)).naming(labels);
   }

@@ -39,7 +39,7 @@ public final class PeriodicTask {
         });
   }
 
-  /** Does a part of the work: where it fails, the other parts are done all the same. */
+  /** Runs one part of a task and logs its failure, so that the other parts still run. */
   public static void attempt(String name, Work part) throws InterruptedException {
     try {
       part.run();
@@ -50,7 +50,7 @@ public final class PeriodicTask {
     }
   }
 
-  /** What went wrong, and where: an exception's text may have a buyer's name or address in it. */
+  /** Keeps only the type and stack trace: the message may contain a buyer's personal data. */
   private static Exception withoutText(RuntimeException failure) {
     Exception told = new Exception(failure.getClass().getName());
     told.setStackTrace(failure.getStackTrace());

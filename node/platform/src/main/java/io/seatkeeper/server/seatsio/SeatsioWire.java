@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * content type, may omit the idempotency key, and expect another error format.
  */
 public final class SeatsioWire {
-  /** What their paths begin with here. */
   public static final String PREFIX = "/seatsio/";
 
   /** The header that says whether a request with an idempotency key was executed or replayed. */
@@ -53,7 +52,7 @@ public final class SeatsioWire {
 
   private SeatsioWire() {}
 
-  /** Whether a path or a route's template is theirs. */
+  /** Accepts a path or a route's template. */
   public static boolean has(@Nullable String path) {
     return path != null && path.startsWith(PREFIX);
   }
@@ -64,7 +63,7 @@ public final class SeatsioWire {
           + " editing, resale, ticket buyers, event log or usage reports. See Migrating from"
           + " Seats.io in the manual.";
 
-  /** The key in a header Authorization, as this API has it; any other header as it is. */
+  /** Converts a Basic {@code Authorization} header to Bearer; returns any other unchanged. */
   public static String asBearer(String header) {
     if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
       return header;
@@ -85,7 +84,7 @@ public final class SeatsioWire {
         + (header == null ? UUID.randomUUID().toString() : header.toLowerCase(Locale.ROOT));
   }
 
-  /** Their clients ask again after 429 only, and take each other refusal of a sale for 400. */
+  /** Seats.io clients retry only after 429, and expect 400 for any other rejection of a sale. */
   public static int status(Problem problem) {
     if (problem.is(Rejection.REQUEST_KEY_REUSED)) {
       return 422;
@@ -98,7 +97,7 @@ public final class SeatsioWire {
     };
   }
 
-  /** A refusal in their form. */
+  /** Encodes a problem in Seats.io's error format. */
   public static byte[] body(Problem problem) {
     String code =
         ILLEGAL_CHANGES.stream().anyMatch(problem::is)

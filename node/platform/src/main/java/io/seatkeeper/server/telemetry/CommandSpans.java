@@ -30,7 +30,6 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
 
   /** A moment on both clocks. */
   record Moment(TimeSource time, long nanos, long epochNanos) {
-    /** This one. */
     static Moment now(TimeSource time) {
       return new Moment(time, time.nanos(), TimeUnit.MILLISECONDS.toNanos(time.millis()));
     }
@@ -93,7 +92,7 @@ record CommandSpans(Tracer tracer, Context parent, Moment moment) implements Com
     span.end(moment.epochNanosAt(took.toNanos()), TimeUnit.NANOSECONDS);
   }
 
-  /** A command's stay with another node. */
+  /** The span of a command that is forwarded to another node. */
   private final class ForwardSpan implements Hop {
     private final Span span;
     private long attempts;

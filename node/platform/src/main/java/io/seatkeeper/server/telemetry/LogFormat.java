@@ -14,7 +14,7 @@ public enum LogFormat {
   /** One JSON object a line. */
   JSON;
 
-  /** The variable of the environment that says it for every command. */
+  /** The environment variable that sets the format for every command. */
   public static final String VARIABLE = "SEATKEEPER_LOG_FORMAT";
 
   /** The property of the log's context with the node's name. */
@@ -29,7 +29,7 @@ public enum LogFormat {
     };
   }
 
-  /** Has this process's log written so from now on, by a node of that name. */
+  /** Switches this process's log to this format, with the given node name. */
   public void use(String node) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.putProperty(NODE, node);

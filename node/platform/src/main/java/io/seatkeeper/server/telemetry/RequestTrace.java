@@ -26,13 +26,12 @@ public final class RequestTrace {
     return span.getSpanContext().getTraceId();
   }
 
-  /** Who is told of the request's commands. */
   public CommandTrace commands() {
     return commands;
   }
 
   /**
-   * The request is answered.
+   * Ends the trace.
    *
    * @param code the problem's code; empty for none
    */

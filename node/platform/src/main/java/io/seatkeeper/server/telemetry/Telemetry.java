@@ -21,34 +21,29 @@ public record Telemetry(
   /** The name of a node that was given none. */
   public static final String NODE = "n1";
 
-  /** What is slow where nothing else is said. */
+  /** The default threshold for slow requests. */
   public static final long SLOW_REQUEST_MILLIS = 1_000;
 
   /** The defaults: metrics, no traces. */
   public static final Telemetry DEFAULT =
       new Telemetry(NODE, true, SLOW_REQUEST_MILLIS, null, null);
 
-  /** The same with traces. */
   public Telemetry withTraces(TraceSettings others) {
     return new Telemetry(node, metered, slowRequestMillis, others, alertmanager);
   }
 
-  /** The same for another node. */
   public Telemetry ofNode(String other) {
     return new Telemetry(other, metered, slowRequestMillis, traces, alertmanager);
   }
 
-  /** The same with another bound. */
   public Telemetry withSlowRequestMillis(long other) {
     return new Telemetry(node, metered, other, traces, alertmanager);
   }
 
-  /** The same, counting and timing what it does, or not. */
   public Telemetry metered(boolean whether) {
     return new Telemetry(node, whether, slowRequestMillis, traces, alertmanager);
   }
 
-  /** The same with another Alertmanager. */
   public Telemetry withAlertmanager(@Nullable URI other) {
     return new Telemetry(node, metered, slowRequestMillis, traces, other);
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Exports spans to a collector from a bounded queue, on a dedicated thread. */
 final class TraceExport implements AutoCloseable {
-  /** The library tells of each failure; {@link CollectorStatusLog} tells once. */
+  /** The library logs every failure; {@link CollectorStatusLog} logs only the first. */
   private static final Logger LIBRARY = Logger.getLogger("io.opentelemetry");
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -59,7 +59,7 @@ final class TraceExport implements AutoCloseable {
     SdkTracerProvider provider =
         SdkTracerProvider.builder()
             .setResource(resource)
-            // Who is traced was decided before a span is begun.
+            // Sampling is decided before a span is started.
             .setSampler(Sampler.alwaysOn())
             .addSpanProcessor(queue)
             .build();

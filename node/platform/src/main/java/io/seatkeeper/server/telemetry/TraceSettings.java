@@ -11,16 +11,16 @@ package io.seatkeeper.server.telemetry;
  */
 public record TraceSettings(
     String endpoint, double ratio, int requestsPerSecond, long timeoutMillis, int queueSpans) {
-  /** The share where nothing else is said. */
+  /** The default sampling ratio. */
   public static final double RATIO = 0.01;
 
-  /** The bound where nothing else is said. */
+  /** The default limit of traced requests. */
   public static final int REQUESTS_PER_SECOND = 100;
 
-  /** The collector's time where nothing else is said. */
+  /** The default export timeout. */
   public static final long TIMEOUT_MILLIS = 5_000;
 
-  /** The queue where nothing else is said. */
+  /** The default capacity of the export queue. */
   public static final int QUEUE_SPANS = 8_192;
 
   public TraceSettings {

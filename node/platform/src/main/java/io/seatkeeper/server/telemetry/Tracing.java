@@ -38,7 +38,6 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
   private final TimeSource time;
   private final AtomicLong pacedNanos;
 
-  /** Reads a caller's headers. */
   private enum Headers implements TextMapGetter<UnaryOperator<@Nullable String>> {
     INSTANCE;
 
@@ -60,7 +59,7 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
     this.tracer = tracer;
   }
 
-  /** Traces as a node is told to, or none. */
+  /** Starts tracing, or returns a no-op if it is not configured. */
   public static Tracing open(Telemetry telemetry, TimeSource time) {
     TraceSettings settings = telemetry.traces();
     if (settings == null) {
@@ -133,7 +132,7 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
         : CommandTrace.NONE;
   }
 
-  /** Whether another one may be traced: so many a second, evenly, and a second's worth at once. */
+  /** Limits the rate of traces, with a burst of one second's worth. */
   private boolean hasRoom(int perSecond) {
     long now = time.nanos();
     while (true) {
@@ -149,7 +148,7 @@ public final class Tracing implements CommandTrace.Source, AutoCloseable {
     }
   }
 
-  /** Sends what is there, if the collector takes it in time. */
+  /** Flushes pending spans, within the export timeout. */
   @Override
   public void close() {
     if (export != null) {

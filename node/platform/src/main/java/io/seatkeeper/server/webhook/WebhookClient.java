@@ -45,12 +45,12 @@ public final class WebhookClient implements AutoCloseable {
   }
 
   /**
-   * What became of a message.
+   * The result of a delivery attempt.
    *
-   * @param status what the receiver answered; 0 when it did not
-   * @param fault why it did not: {@code address}, {@code connection}, {@code certificate} or {@code
-   *     silence}; otherwise empty
-   * @param retryAfter how long the receiver asked to be left alone; zero if it did not
+   * @param status the HTTP status; 0 if there was no response
+   * @param fault the reason for no response: {@code address}, {@code connection}, {@code
+   *     certificate} or {@code silence}; otherwise empty
+   * @param retryAfter the delay that the receiver requested; zero for none
    */
   public record Receipt(int status, String fault, Duration retryAfter) {
     public Receipt(int status, String fault) {
@@ -67,7 +67,7 @@ public final class WebhookClient implements AutoCloseable {
     }
   }
 
-  /** Sends a message and waits for its answer. A redirection is not followed. */
+  /** Sends a message and waits for the response. Does not follow redirects. */
   public Receipt send(String url, WebhookSecret secret, String id, byte[] body)
       throws InterruptedException {
     try {

@@ -21,7 +21,7 @@ public final class WebhookSecret {
     this.secrets = List.of(secret.clone(), previous.clone());
   }
 
-  /** As the libraries of receivers take it. */
+  /** The secret in the format that receivers' libraries expect. */
   public String text() {
     return "whsec_" + Base64.getEncoder().encodeToString(secrets.getFirst());
   }

@@ -42,7 +42,7 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
   private static final List<CidrRange> GLOBAL = networks("0.0.0.0/0", "2000::/3");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]*");
 
-  /** An address to which nothing is sent; the message says why. */
+  /** An invalid, unresolvable or forbidden URL; the message says which. */
   public static final class Closed extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -70,7 +70,6 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
     return Stream.of(texts).map(CidrRange::of).toList();
   }
 
-  /** What somebody typed, as an address that can be called. */
   public static URI parsed(String url) throws Closed {
     try {
       URI uri = new URI(url.strip());
@@ -80,15 +79,15 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
         return uri;
       }
     } catch (URISyntaxException _) {
-      // Told like any other text that is no address.
+      // Reported below, like any other invalid URL.
     }
     throw new Closed(
         "Give a full URL without a password, such as https://shop.example/seatkeeper.");
   }
 
   /**
-   * The machines that an address leads to now. Connect to exactly these: asked again, the name may
-   * lead elsewhere. May block.
+   * Resolves and checks a URL's addresses; may block. Connect to exactly these: a second lookup
+   * could return others.
    */
   public List<InetAddress> resolve(URI url) throws Closed {
     try {

@@ -37,7 +37,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
   private static final String PROOFS = "/.well-known/acme-challenge/";
   private static final long EVERY_MILLIS = 250;
 
-  /** A follower hears of a proof a moment after the leader has asked the authority to look. */
+  /** A follower learns of a challenge slightly after the leader has asked the CA to validate it. */
   private static final long LATE_PROOF_MILLIS = 2000;
 
   private final CertificateRenewer renewer;
@@ -131,7 +131,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
             : https;
   }
 
-  /** Everybody reaches this port in plain text, so it has nothing but proofs and the way on. */
+  /** This port is public and unencrypted, so it serves only challenges and redirects. */
   private void answer(HttpServerRequest request) {
     String path = Objects.requireNonNullElse(request.path(), "");
     if (!path.startsWith(PROOFS)) {
@@ -176,7 +176,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
     }
   }
 
-  /** The ports end with the other listeners, which answer what they have begun. */
+  /** The ports close with the other listeners, which finish their requests first. */
   @Override
   public void close() {
     upkeep.close();

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpStack implements AutoCloseable {
 
-  /** Longer than a mail is on its way to its server, if that answers. */
+  /** Longer than it takes to send an email to a responsive server. */
   private static final Duration MAIL_HANDOVER = Duration.ofSeconds(20);
 
   private final Api api;

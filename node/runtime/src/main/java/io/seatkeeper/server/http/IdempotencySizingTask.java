@@ -32,7 +32,7 @@ final class IdempotencySizingTask implements AutoCloseable {
   private final RetryMemory retries;
   private @Nullable ScheduledTask upkeep;
 
-  /** The leadership during which each shard was looked at last. */
+  /** The leadership in which each shard was last sized. */
   private final Map<String, Long> settled = new HashMap<>();
 
   IdempotencySizingTask(Node node, RetryMemory retries) {
@@ -40,7 +40,7 @@ final class IdempotencySizingTask implements AutoCloseable {
     this.retries = retries;
   }
 
-  /** Looks at what the node leads now, and goes on looking. */
+  /** Sizes the caches once now, and then checks periodically. */
   void start(Scheduler scheduler) {
     try {
       look();
@@ -74,7 +74,7 @@ final class IdempotencySizingTask implements AutoCloseable {
     }
   }
 
-  /** Whether that was all: before its switch to the new behaviour a shard gets no more room. */
+  /** Returns whether the size is final: a cache only grows after the shard's behaviour switch. */
   private boolean configure(Shard shard) throws InterruptedException, ExecutionException {
     Bounds bounds = shard.read(Bounds::of);
     boolean mayBeLarge =
@@ -100,7 +100,6 @@ final class IdempotencySizingTask implements AutoCloseable {
     return mayBeLarge;
   }
 
-  /** What a shard remembers as it is now. */
   private record Bounds(int behaviour, int outcomes, long windowMillis) {
     static Bounds of(ShardView view) {
       return new Bounds(

@@ -26,7 +26,7 @@ final class InitialKeysFile {
     file = dataDirectory.resolve(NAME);
   }
 
-  /** The keys that nobody was told yet; null when there are none. */
+  /** Returns the keys that have not been shown yet; null if there are none. */
   @Nullable WorkspaceKeys read() throws IOException {
     if (!Files.exists(file)) {
       return null;
@@ -43,7 +43,7 @@ final class InitialKeysFile {
             "\n", keys.workspace(), keys.mode().name(), keys.secretKey(), keys.publicKey() + "\n"));
   }
 
-  /** Forgets them: they were told, or are no workspace's. */
+  /** Called once the keys have been shown, or if they belong to no workspace. */
   void forget() throws IOException {
     Files.deleteIfExists(file);
   }

@@ -30,11 +30,11 @@ final class LogBootstrap {
   private LogBootstrap() {}
 
   /**
-   * Writes what is missing.
+   * Writes the missing entries.
    *
-   * @param untold keeps the keys until somebody was told them
-   * @return the keys of the workspace that this start founded, or an earlier one that did not come
-   *     to say them; null when there was one
+   * @param untold stores the keys until they have been shown
+   * @return the first workspace's keys, if this start created them or an earlier one failed to show
+   *     them; otherwise null
    */
   static @Nullable WorkspaceKeys of(ServerConfig config, Node node, InitialKeysFile untold)
       throws IOException {
@@ -54,7 +54,7 @@ final class LogBootstrap {
     return foundWorkspace(config, node.shard(), untold);
   }
 
-  /** Nobody else could be of an older build: the node uses what it knows. */
+  /** A single node has no peers on older builds, so it can use its newest behaviour. */
   private static void switchBehaviour(Shard shard) {
     int newest = NodeBuildInfo.own().behaviour();
     if (shard.read(ShardView::behaviourVersion) < newest) {

@@ -28,12 +28,10 @@ public record OperatorKey(URI url, String secretKey) {
   private static final Logger LOG = LoggerFactory.getLogger(OperatorKey.class);
   private static final String NAME = "operator.key";
 
-  /** A new key, not written yet. */
   static String random(Mode mode) {
     return WorkspaceKeys.random("", mode, new SecureRandom()).secretKey();
   }
 
-  /** Writes it where {@link #read} finds it. */
   void write(Path dataDirectory) throws IOException {
     PrivateFile.write(dataDirectory.resolve(NAME), url + "\n" + secretKey + "\n");
   }

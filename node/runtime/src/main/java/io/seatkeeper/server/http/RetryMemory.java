@@ -21,12 +21,12 @@ public record RetryMemory(int outcomes, long windowMillis) {
   public static final RetryMemory DEFAULT =
       new RetryMemory(AS_THE_HEAP_ALLOWS, 24L * 60 * 60 * 1000);
 
-  /** What is remembered where nobody says it, at least: as much as by older builds. */
+  /** The minimum size when it is derived from the heap, which equals the size in older builds. */
   static final int FEWEST_BY_HEAP = 2_000_000;
 
   private static final int MAX_BY_HEAP = 8_000_000;
 
-  /** Nodes on equal machines have nearly the same heap, and are to come to the same number. */
+  /** Rounds the size, so that nodes with nearly equal heaps choose the same. */
   private static final int STEP = 500_000;
 
   /** Of one outcome, such as a hold of two seats; IdempotencyCacheBenchmark measures it. */
@@ -41,9 +41,9 @@ public record RetryMemory(int outcomes, long windowMillis) {
   }
 
   /**
-   * How many outcomes a shard remembers at most.
+   * Returns the capacity of each shard's cache.
    *
-   * @param shards how many the node has
+   * @param shards the number of shards on the node
    */
   int outcomesOfEach(int shards, long heapBytes) {
     if (outcomes != AS_THE_HEAP_ALLOWS) {

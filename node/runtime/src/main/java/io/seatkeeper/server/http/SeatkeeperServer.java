@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class SeatkeeperServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SeatkeeperServer.class);
 
-  /** How soon a revoked key is noticed. */
+  /** Bounds the delay until a key's revocation takes effect. */
   private static final long KEYS_MILLIS = 200;
 
   private static final long TEXTS_MILLIS = 1000;
@@ -134,8 +134,8 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /**
-   * Opens the data directory and listens; returns once requests are answered. The first start
-   * founds a workspace with random keys.
+   * Opens the data directory and listens; returns once requests are served. The first start creates
+   * a workspace with random keys.
    *
    * @throws io.seatkeeper.replication.NodeStartException when the data directory cannot be opened
    * @throws IOException when the port cannot be listened on
@@ -145,7 +145,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /**
-   * The same with payment providers of the caller's.
+   * Starts a node with the caller's payment providers.
    *
    * @throws io.seatkeeper.replication.NodeStartException when the data directory cannot be opened
    * @throws IOException when the port cannot be listened on
@@ -156,7 +156,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /**
-   * The same with other services for what the owner connects.
+   * Starts a node with custom settings for outside services.
    *
    * @throws IOException when the port cannot be listened on
    */
@@ -167,7 +167,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /**
-   * The same, handing out {@link #freshKeys} before the node listens: scripts read them as soon as
+   * Starts a node, and delivers {@link #freshKeys} before it listens: scripts read them as soon as
    * it is ready.
    *
    * @param deliverKeys returns false if it failed; the next start then tries again
@@ -224,9 +224,9 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /**
-   * Has the node copy its logs from now on.
+   * Starts continuous backup.
    *
-   * @param name what the node is called
+   * @param name the node's name
    */
   public synchronized void backUp(BackupSettings settings, String name) {
     ContinuousBackup follows = ContinuousBackup.start(node, settings, name);
@@ -239,7 +239,6 @@ public final class SeatkeeperServer implements AutoCloseable {
     http.followPages(sources);
   }
 
-  /** The port it listens on. */
   public int port() {
     return http.port();
   }
@@ -252,7 +251,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     return freshKeys;
   }
 
-  /** Forgets the keys: they were shown. */
+  /** Deletes the stored copy of the initial keys, once they have been shown. */
   public void keysTold() {
     try {
       initialKeysFile.forget();
@@ -261,7 +260,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     }
   }
 
-  /** A node that cannot write it sells all the same. */
+  /** A failure does not stop the node from selling. */
   private void tellOperator(String host, String key) {
     try {
       new OperatorKey(LocalUrl.of(host, port()), key).write(dataDirectory);
@@ -270,12 +269,11 @@ public final class SeatkeeperServer implements AutoCloseable {
     }
   }
 
-  /** Whether it vouches for itself: not while it ends itself. */
+  /** Returns false while the node is stopping itself. */
   public boolean isLive() {
     return node.stop().isEmpty();
   }
 
-  /** How it fares, in a line. */
   public String statusLine() {
     List<ShardStatus> shards = node.shards().stream().map(Shard::status).toList();
     return "ready in %d and leading %d of %d logs; %s at entry %d"
@@ -302,7 +300,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     return node.router();
   }
 
-  /** What carries moves out, for tests. */
+  /** For tests. */
   PlacementGroupMover mover() {
     return mover;
   }
@@ -313,9 +311,8 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /**
-   * Says that it is not ready any more and serves on for the configured while; then takes no more
-   * requests, answers those in progress for up to ten seconds, and closes the log. Does nothing the
-   * second time.
+   * Reports that it is not ready, and keeps serving for the drain period. Then rejects new
+   * requests, gives those in progress up to ten seconds, and closes the log. Idempotent.
    */
   @Override
   public synchronized void close() {

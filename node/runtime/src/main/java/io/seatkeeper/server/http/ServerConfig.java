@@ -46,13 +46,13 @@ public record ServerConfig(
     int gatewayPort,
     @Nullable HttpsSettings https,
     @Nullable MailSettings mail) {
-  /** The port where nothing else is said. */
+  /** The default port. */
   public static final int PORT = 8080;
 
-  /** The address where nothing else is said: this machine only. */
+  /** The default address: this machine only. */
   public static final String HOST = "127.0.0.1";
 
-  /** The workspace where nothing else is said. */
+  /** The default name of the first workspace. */
   public static final String WORKSPACE = "main";
 
   /** A node that speaks plain HTTP only and sends no mail. */
@@ -103,37 +103,30 @@ public record ServerConfig(
         0);
   }
 
-  /** The same on another port. */
   public ServerConfig onPort(int other) {
     return copyWith(copy -> copy.port = other);
   }
 
-  /** The same on another address. */
   public ServerConfig onHost(String other) {
     return copyWith(copy -> copy.host = other);
   }
 
-  /** The same with another log. */
   public ServerConfig withNode(NodeConfig other) {
     return copyWith(copy -> copy.node = other);
   }
 
-  /** The same with other bounds. */
   public ServerConfig withBounds(HttpBounds other) {
     return copyWith(copy -> copy.bounds = other);
   }
 
-  /** The same with other limits. */
   public ServerConfig withLimits(RateLimits others) {
     return copyWith(copy -> copy.limits = others);
   }
 
-  /** The same with other origins. */
   public ServerConfig withOrigins(AllowedOrigins others) {
     return copyWith(copy -> copy.origins = others);
   }
 
-  /** The same with another first workspace. */
   public ServerConfig withWorkspace(String name, Mode itsMode) {
     return copyWith(
         copy -> {
@@ -142,22 +135,18 @@ public record ServerConfig(
         });
   }
 
-  /** The same with another memory for retries. */
   public ServerConfig withRetries(RetryMemory other) {
     return copyWith(copy -> copy.retries = other);
   }
 
-  /** The same, which speaks HTTPS as well. */
   public ServerConfig withHttps(HttpsSettings other) {
     return copyWith(copy -> copy.https = other);
   }
 
-  /** The same, which sends mail to buyers. */
   public ServerConfig withMail(MailSettings other) {
     return copyWith(copy -> copy.mail = other);
   }
 
-  /** The same, telling other things. */
   public ServerConfig withTelemetry(Telemetry other) {
     return copyWith(copy -> copy.telemetry = other);
   }
