@@ -133,7 +133,7 @@ public final class AdaptiveAdmission {
     } else {
       metricRegistry.refusals("admission", measured::refused);
       metricRegistry.gauge(
-          "admission.places", "Purchases that may begin at once", measured::places);
+          "admission.places", "Adaptive concurrency limit for new purchases", measured::places);
     }
   }
 

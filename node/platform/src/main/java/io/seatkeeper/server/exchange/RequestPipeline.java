@@ -101,9 +101,9 @@ public final class RequestPipeline implements RequestListener {
     this.joining = new ConcurrencyBudget(bounds.joinsWaiting());
     this.bodyBytes = new BodyBudget(bounds.bodyBytes());
     this.blocking = new ConcurrencyBudget(bounds.blockingRequests());
-    metricRegistry.gauge("http.in.progress", "Requests begun and not answered", inProgress::used);
+    metricRegistry.gauge("http.in.progress", "Requests in progress", inProgress::used);
     metricRegistry.gauge(
-        "http.joining", "People who wait for their place in a line", joining::used);
+        "http.joining", "Queue join requests in progress", joining::used);
     metricRegistry.gauge("http.blocking", "Requests on virtual threads", blocking::used);
     this.admissionController = new AdmissionController(limits.admission(), metricRegistry);
     metricRegistry.refusals("rate-limit", rateLimiter::refused);

@@ -18,7 +18,7 @@ public record HttpsSettings(int port, Path certificate, Path key) {
   public static final int PORT = 8443;
 
   static final String EXPIRY = "https.certificate.expiry.timestamp.seconds";
-  static final String EXPIRY_MEANS = "When the certificate for browsers expires";
+  static final String EXPIRY_MEANS = "Expiry of the HTTPS certificate";
 
   public static void watch(PeerCertificates shown, MetricRegistry metricRegistry) {
     metricRegistry.gauge(EXPIRY, EXPIRY_MEANS, () -> shown.firstExpiry().toEpochMilli() / 1000.0);

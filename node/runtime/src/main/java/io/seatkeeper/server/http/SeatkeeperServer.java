@@ -92,7 +92,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     metricRegistry.watch(node, config.node().dataDirectory());
     ShutdownMetrics.watch(node, metricRegistry);
     metricRegistry.gauge(
-        "draining", "1 while the node hands its work over", () -> drain.isDraining() ? 1 : 0);
+        "draining", "1 while the node is draining", () -> drain.isDraining() ? 1 : 0);
     PageSalePolicy pageSalePolicy =
         new PageSalePolicy(payments.providers(), config.limits().signedBuyers());
     String operatorKey = OperatorKey.random(config.mode());

@@ -9,21 +9,21 @@ final class ServerMetrics {
   private ServerMetrics() {}
 
   static void watch(LiveCounters counters, MetricRegistry metricRegistry) {
-    metricRegistry.gauge("watchers", "Connections that watch an event", counters::watchers);
-    metricRegistry.counter("watcher.messages", "Messages written to watchers", counters::messages);
+    metricRegistry.gauge("watchers", "Open live feed connections", counters::watchers);
+    metricRegistry.counter("watcher.messages", "Live feed messages sent", counters::messages);
     metricRegistry.counter(
-        "watcher.resyncs", "Watchers that got a whole map again", counters::resyncs);
+        "watcher.resyncs", "Live feed resynchronisations with a full map", counters::resyncs);
     metricRegistry.counter(
-        "watcher.resumptions", "Watchers that got what they missed", counters::resumptions);
+        "watcher.resumptions", "Live feed reconnections without a full map", counters::resumptions);
     metricRegistry.refusals("watchers", counters::refusals);
   }
 
   static void watch(PlacementGroupMover mover, MetricRegistry metricRegistry) {
-    metricRegistry.counter("moves.finished", "Groups this node has moved", mover::finished);
-    metricRegistry.counter("moves.given.up", "Moves that a shard refused", mover::givenUp);
+    metricRegistry.counter("moves.finished", "Group moves completed by this node", mover::finished);
+    metricRegistry.counter("moves.given.up", "Group moves rejected by a shard", mover::givenUp);
     metricRegistry.gauge(
         "move.frozen.millis",
-        "How long the group moved last could not be bought",
+        "Duration of the sales pause during the last group move",
         mover::lastFrozenMillis);
   }
 }
