@@ -35,12 +35,12 @@ public final class Api implements AutoCloseable {
   private final FeatureGraph features;
 
   /**
-   * The parts over a node's shards.
+   * Creates and starts the features.
    *
-   * @param keys is told when a key was added or revoked here
-   * @param condition how the node is, apart from its shards
-   * @param outside what the configuration says of what the owner may set
-   * @param handover how long a node that begins to send mail leaves it to the one before
+   * @param keys notified when a key is added or revoked on this node
+   * @param condition the node's health, apart from its shards
+   * @param outside the configuration file's values for integrations that the owner may set
+   * @param handover the time for which a new mail coordinator leaves sending to its predecessor
    */
   public Api(
       ApiContext context,
@@ -69,7 +69,6 @@ public final class Api implements AutoCloseable {
     eviction = idempotency.start(context.scheduler());
   }
 
-  /** Every route. */
   public List<Route> routes() {
     return quarantine.around(
         idempotency.around(
@@ -79,7 +78,7 @@ public final class Api implements AutoCloseable {
                 .toList()));
   }
 
-  /** What those who watch an event are told besides its map. */
+  /** Returns the live feed's messages other than the seat map. */
   public List<LiveAnnouncement> announcements() {
     return features.all().stream().flatMap(feature -> feature.announcements().stream()).toList();
   }
@@ -108,27 +107,24 @@ public final class Api implements AutoCloseable {
     return known != null && known.hasRoom();
   }
 
-  /** The number under which an event's metrics are kept; 0 for none. Does not block. */
+  /** Returns the number that keys an event's metrics; 0 for none. Does not block. */
   public int eventNumber(String event) {
     return events().numberOf(WorkspaceScope.any(), event);
   }
 
-  /** What is told of shows, for the pages. */
   public EventListingCache shows() {
     return features.listings();
   }
 
-  /** What organisers say in their own words, for the pages. */
   public CustomTextStore texts() {
     return features.texts();
   }
 
-  /** The certificate that the nodes get by themselves, for the ports that show it. */
+  /** Returns the source of automatically issued certificates for the HTTPS listeners. */
   public CertificateRenewer certificates() {
     return features.setup().certificates();
   }
 
-  /** Finds events, for endpoints elsewhere. */
   public EventDirectory events() {
     return context.events();
   }

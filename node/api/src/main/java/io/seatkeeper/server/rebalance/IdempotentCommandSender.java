@@ -7,6 +7,6 @@ import io.seatkeeper.replication.Shard;
 /** Sends idempotent commands to a shard and waits until this node has applied them. */
 @FunctionalInterface
 public interface IdempotentCommandSender {
-  /** Sends a command; throws something unchecked when it is refused or not answered. */
+  /** Sends a command. Throws an unchecked exception if it is rejected or gets no reply. */
   Reply ask(Shard shard, Command command) throws InterruptedException;
 }

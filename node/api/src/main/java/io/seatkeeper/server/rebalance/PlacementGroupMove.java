@@ -30,10 +30,7 @@ import java.util.function.LongConsumer;
  * One move of a placement group. It has no state of its own: it resumes from the state that the
  * shards report, and every step is idempotent.
  *
- * @param from where the group is
- * @param to where it goes
- * @param epoch of the move
- * @param frozenMillis told for how long nobody could buy
+ * @param frozenMillis receives the time for which the group could not sell
  */
 record PlacementGroupMove(
     Shard catalogue,
@@ -48,10 +45,10 @@ record PlacementGroupMove(
   private static final Duration LATEST = Duration.ofSeconds(5);
 
   /**
-   * Takes the group to its destination.
+   * Moves the group to its destination.
    *
-   * @throws ShardMoveRejectedException when a shard refused it and the group stays where it was
-   * @throws io.seatkeeper.replication.ShardException when a shard did not answer: drive on later
+   * @throws ShardMoveRejectedException if a shard rejects the move, and the group stays in place
+   * @throws io.seatkeeper.replication.ShardException if a shard does not respond; call again later
    */
   void drive() throws InterruptedException {
     steps.done(PlacementGroupMoveStep.BEGUN);
@@ -77,7 +74,7 @@ record PlacementGroupMove(
   private void takeOver() throws InterruptedException {
     PlacementGroupView there = to.read(view -> view.group(group));
     if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
-      // It left from there before, which was not tidied up yet.
+      // An earlier move left a frozen copy at the destination.
       asker.ask(to, new ForgetGroup(group, there.epoch()));
     }
     ShardProvisioner provisioner = new ShardProvisioner(asker);
@@ -106,7 +103,7 @@ record PlacementGroupMove(
     steps.done(PlacementGroupMoveStep.ACTIVATED);
   }
 
-  /** What can be copied while the group still sells need not be copied while it does not. */
+  /** Copies workspaces and charts before the freeze, to keep it short. */
   private void copyAhead(ShardProvisioner provisioner) throws InterruptedException {
     for (ChartView chart : from.read(this::charts)) {
       provisioner.workspace(from, to, chart.workspace());
@@ -133,12 +130,11 @@ record PlacementGroupMove(
   }
 
   /**
-   * Gives the move up, in the order that never lets the group sell on two shards: first it is made
-   * sure that it cannot become active at the destination, whatever another driver has under way.
-   * Where the destination has heard of a later move, this one was ended by another driver: what the
-   * source still has may be long out of date, and is left as it is.
+   * Aborts the move. The destination is fenced first, so the group never sells on two shards,
+   * whatever another driver is doing. If the destination knows a later move, another driver has
+   * ended this one: the source's copy may be stale, and is left as it is.
    *
-   * @return false when it turns out to be active there already
+   * @return false if the group is already active at the destination
    */
   private boolean giveUp() throws InterruptedException {
     try {
@@ -178,10 +174,7 @@ record PlacementGroupMove(
     }
   }
 
-  /**
-   * Whether a placement names another shard than one that is still frozen for a move, and does not
-   * bring the group back to it.
-   */
+  /** Whether a frozen copy is obsolete: the group is placed elsewhere, and is not moving back. */
   static boolean isLeftover(PlacementGroupView frozen, Shard shard, ShardPlacementView placed) {
     return frozen.state() == GroupState.FROZEN
         && placed.epoch() >= frozen.epoch()

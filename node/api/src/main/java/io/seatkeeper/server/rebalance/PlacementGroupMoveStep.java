@@ -14,15 +14,14 @@ public enum PlacementGroupMoveStep {
   FINISHED,
   /** The source has removed what it had. */
   FORGOTTEN,
-  /** The move is given up: the destination refuses the group from now on. */
+  /** The move is aborted: the destination rejects the group from now on. */
   KEPT_OUT,
-  /** The source goes on. */
+  /** The source has resumed sales. */
   UNFROZEN;
 
-  /** Hears of every step that was done; a test throws from it, as if the driver were lost. */
+  /** Notified after each step. Tests throw from it to simulate the loss of the driver. */
   @FunctionalInterface
   public interface Listener {
-    /** Hears nothing. */
     Listener NONE = _ -> {};
 
     void done(PlacementGroupMoveStep step);

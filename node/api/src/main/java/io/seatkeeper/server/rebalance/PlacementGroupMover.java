@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
  * finished ones. Polls every second, so a move survives the loss of the node that started it.
  */
 public final class PlacementGroupMover implements ClusterParticipant.Mover, AutoCloseable {
-  /** How often it looks. */
   public static final long EVERY_MILLIS = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(PlacementGroupMover.class);
@@ -59,11 +58,6 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
   private @Nullable ScheduledTask upkeep;
   private volatile boolean closed;
 
-  /**
-   * A mover over a node's shards.
-   *
-   * @param steps hears of every step
-   */
   public PlacementGroupMover(
       ShardRouter shards,
       PlacementGroupMoveStep.Listener steps,
@@ -79,17 +73,15 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     upkeep = PeriodicTask.every(scheduler, 0, "group-mover", this::look);
   }
 
-  /** How long the group that this node moved last could not be bought, milliseconds. */
+  /** Returns the time for which the last group moved by this node could not sell. */
   public long lastFrozenMillis() {
     return lastFrozenMillis.get();
   }
 
-  /** Moves that this node has finished. */
   public long finished() {
     return finished.get();
   }
 
-  /** Moves that this node has given up. */
   public long givenUp() {
     return givenUp.get();
   }
@@ -210,8 +202,8 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
   }
 
   /**
-   * Has sources forget the groups that have left: a round later than they have left, so that every
-   * node has heard that they are elsewhere before.
+   * Removes moved groups from their sources one round after the move, so that every node has learnt
+   * their new location first.
    */
   private void tidyUp() throws InterruptedException {
     for (Shard shard : shards.ofEvents()) {

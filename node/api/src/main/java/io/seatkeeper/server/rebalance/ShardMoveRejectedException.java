@@ -14,7 +14,7 @@ final class ShardMoveRejectedException extends RuntimeException {
     this.rejection = refused.rejection();
   }
 
-  /** Whether the same step may be taken a moment later: another driver was in the way. */
+  /** Whether the step only conflicted with another driver, and may be retried. */
   boolean passes() {
     return rejection == Rejection.GROUP_CHUNK_UNEXPECTED;
   }

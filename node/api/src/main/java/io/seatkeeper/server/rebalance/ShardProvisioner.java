@@ -62,7 +62,7 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
     chart(to, chart.workspace(), chart);
   }
 
-  /** The same into another workspace. */
+  /** Copies a version of a chart into another workspace, unless it is there. */
   public void chart(Shard to, String workspace, ChartView chart) throws InterruptedException {
     Predicate<ShardView> isThere =
         view -> view.chart(workspace, chart.chart(), chart.version()) != null;
@@ -96,7 +96,9 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
     return copies;
   }
 
-  /** Somebody else may be doing the same: a refusal does not count when the thing is there. */
+  /**
+   * Ignores a rejection if the data exists, because another node may have copied it concurrently.
+   */
   private void askUnlessThere(Shard shard, Command command, Predicate<ShardView> isThere)
       throws InterruptedException {
     try {

@@ -129,9 +129,9 @@ public final class ChartEndpoints {
   }
 
   /**
-   * Makes the drawing that was saved on the drawing table the next version of its chart.
+   * Publishes the saved draft as the next version of its chart.
    *
-   * @return whether one was saved
+   * @return whether a draft exists
    */
   public boolean publish(Exchange exchange, String chart, DraftDrawingStore drawings)
       throws InterruptedException, ExecutionException {
@@ -160,8 +160,8 @@ public final class ChartEndpoints {
   }
 
   /**
-   * A drawing that was read, as it is stored: its venue takes fifty times as much, and is needed by
-   * nobody here while the state makes one of its own.
+   * An imported chart in its stored form. The decoded venue takes fifty times the memory, so it is
+   * not retained while the state machine builds its own.
    */
   private record Ready(
       List<Bytes> pieces,
@@ -195,7 +195,7 @@ public final class ChartEndpoints {
     return pieces;
   }
 
-  /** Takes one of the places for imports, which need much memory. */
+  /** Rejects an empty body, then acquires a slot from the {@link ImportLimiter}. */
   private void begin(Exchange exchange) throws InterruptedException {
     if (exchange.body().isEmpty()) {
       throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a drawing or a seat list.")
@@ -206,7 +206,7 @@ public final class ChartEndpoints {
         ImportLimiter.patienceMillis(bytes), ImportLimiter.needed(bytes, exchange.hasTable()));
   }
 
-  /** Reads what {@link #store} would, and answers with the drawing. */
+  /** Parses the body like {@link #store}, but only returns the drawing. */
   private ApiResponse preview(Exchange exchange) throws InterruptedException, ExecutionException {
     begin(exchange);
     try {
@@ -217,7 +217,6 @@ public final class ChartEndpoints {
     }
   }
 
-  /** The key that a request gives a chart, which may be new. */
   static String keyOf(Exchange exchange) {
     String chart = exchange.param("chart");
     if (!KEY.matcher(chart).matches()) {
@@ -254,7 +253,7 @@ public final class ChartEndpoints {
     };
   }
 
-  /** What to answer when a drawing has faults, and a question about it where there is one. */
+  /** Returns the error for an invalid drawing, with a clarifying question if there is one. */
   static RuntimeException faulty(
       List<ImportError> faults, @Nullable SeatListImportQuestion question) {
     List<DrawingFault> listed =
@@ -295,7 +294,7 @@ public final class ChartEndpoints {
     };
   }
 
-  /** Sends the pieces in order; asked again under the same key, those that arrived are repeated. */
+  /** Submits the chunks in order. A retry with the same key replays those already applied. */
   private Reply send(Exchange exchange, String chart, List<Bytes> pieces)
       throws InterruptedException {
     Shard shard = shards.catalogue();

@@ -40,10 +40,10 @@ public final class ChartResponses {
       @ApiDoc("The price as written in the list, possibly with a currency.") String written) {}
 
   /**
-   * How a drawing or seat list was read, beside the drawing that came of it.
+   * The metadata of an import preview.
    *
-   * @param notes what it has otherwise than what was sent
-   * @param list how a seat list begins; null for a drawing
+   * @param notes differences between the resulting drawing and the upload
+   * @param list the first rows of a seat list; null for a drawing
    */
   @Json
   public record Reading(List<String> notes, @Nullable ListSample list) {}
@@ -53,7 +53,7 @@ public final class ChartResponses {
   @ResponseSchema
   public record Charts(@ApiDoc("The latest version of each chart.") List<Chart> items) {}
 
-  /** A drawing that somebody has saved. */
+  /** A saved draft. */
   @Json
   public record DrawingItem(
       @ApiDoc("The chart's key.") String chart,
@@ -69,7 +69,7 @@ public final class ChartResponses {
   @ResponseSchema
   public record DrawingItems(@ApiDoc("The drawings, sorted by chart.") List<DrawingItem> items) {}
 
-  /** What a drawing was saved as. */
+  /** The result of saving a draft. */
   @Json
   @ResponseSchema
   public record SavedDrawing(

@@ -60,15 +60,15 @@ public final class DraftDrawingStore {
     this.dispatcher = dispatcher;
   }
 
-  /** A drawing as it was saved once: a revision is never used again. */
+  /** Identifies one version of a draft: revisions are never reused. */
   private record Saved(String workspace, String name, long revision) {}
 
-  /** What a chart's drawing is now; null when nobody has saved one. */
+  /** Returns a chart's draft; null if none is saved. */
   @Nullable StoredDocument paper(String workspace, String chart) {
     return catalogue.read(view -> view.paper(workspace, KIND.prefix() + chart));
   }
 
-  /** All that were saved, by the keys of their charts. */
+  /** Returns the saved drafts, sorted by chart key. */
   List<DrawingItem> list(String workspace) {
     List<StoredDocument> papers = catalogue.read(view -> view.papers(workspace, KIND.prefix()));
     List<DrawingItem> items = new ArrayList<>();
@@ -100,11 +100,7 @@ public final class DraftDrawingStore {
         () -> new GZIPInputStream(new ByteArrayInputStream(document.bytes().toArray())));
   }
 
-  /**
-   * Refuses a drawing that is too large to be kept.
-   *
-   * @param packedBytes of the drawing as gzip
-   */
+  /** Rejects a draft whose gzipped size exceeds the document limit. */
   static void requireRoom(long packedBytes) {
     if (packedBytes > Limits.PAPER_BYTES) {
       throw Problem.of(
@@ -117,11 +113,11 @@ public final class DraftDrawingStore {
   }
 
   /**
-   * Saves a drawing over the revision that its author has seen, and returns the new one. Saved a
-   * second time, because the first answer was lost, the same gzip stays as it is.
+   * Replaces the expected revision of a draft, and returns the new one. A retry with identical
+   * bytes succeeds without a change.
    *
-   * @param packed the drawing as gzip, for which there is room
-   * @throws ProblemException when somebody else has saved one meanwhile
+   * @param packed the gzipped drawing, already checked by {@link #requireRoom}
+   * @throws ProblemException if the draft was changed concurrently
    */
   long save(String workspace, String chart, long revision, byte[] packed)
       throws InterruptedException {
@@ -140,7 +136,6 @@ public final class DraftDrawingStore {
     }
   }
 
-  /** Forgets a drawing that its author has seen. */
   void forget(String workspace, String chart, long revision) throws InterruptedException {
     try {
       change(new RemovePaper(workspace, KIND.prefix() + chart, revision));

@@ -41,7 +41,7 @@ public final class DrawingEndpoints {
   private static final String VERSION = "version";
   private static final String ANY = "*";
 
-  /** The drawing table saves while somebody draws: it is not to fail for an import. */
+  /** The chart editor saves automatically, and must not fail because an import is running. */
   private static final long PATIENCE_MILLIS = 10_000;
 
   private static final Pattern REVISION = Pattern.compile("\"?(\\d{1,18})\"?");
@@ -86,7 +86,7 @@ public final class DrawingEndpoints {
     return ApiResponse.json(200, new DrawingItems(store.list(exchange.credential().workspace())));
   }
 
-  /** The tag is what the next save must name, wherever the drawing comes from. */
+  /** The ETag is the draft's revision for the next save, even if a chart version is returned. */
   private ApiResponse read(Exchange exchange)
       throws IOException, InterruptedException, ExecutionException {
     String workspace = exchange.credential().workspace();
@@ -170,7 +170,6 @@ public final class DrawingEndpoints {
     return ApiResponse.empty(204);
   }
 
-  /** The revision that the author has seen. */
   private static long revision(Exchange exchange) {
     String seen = exchange.header(HttpHeaders.IF_MATCH);
     if (ANY.equals(seen)) {
@@ -188,7 +187,7 @@ public final class DrawingEndpoints {
     return Long.parseLong(matcher.group(1));
   }
 
-  /** Read for the first who asks. */
+  /** Loaded on first use. */
   private static final class Schema {
     static final ApiResponse ANSWER =
         ApiResponse.json(200, ClasspathFile.read("drawing.schema.json"));

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventChartUpdater {
   private static final int CHUNK_BYTES = 512 * 1024;
 
-  /** How many of a chart's newest versions may be such a copy that was made before. */
+  /** The number of recent chart versions searched for an existing reindexed copy. */
   private static final int LOOKED_AT = 8;
 
   private final ShardRouter shards;
@@ -54,10 +54,10 @@ public final class EventChartUpdater {
   }
 
   /**
-   * Gives an event a version of its chart.
+   * Switches an event to a version of its chart.
    *
    * @param version 0 for the newest
-   * @throws ProblemException when the chart has no room for what is taken; it names those places
+   * @throws ProblemException if that version lacks places that are taken; it lists them
    */
   public Reply change(RequestKey key, EventMetadata metadata, int version)
       throws InterruptedException {
@@ -88,7 +88,7 @@ public final class EventChartUpdater {
         .read(view -> view.chart(metadata.workspace(), metadata.chart(), version));
   }
 
-  /** The version that is wanted, or one with the same drawing and the indexes of an event's. */
+  /** Returns the wanted version, or a copy of it that preserves the event's indexes. */
   private ChartView continuing(EventMetadata metadata, Venue now, ChartView wanted)
       throws InterruptedException {
     if (IndexPreservingVenueRevision.continues(now, wanted.venue())) {
@@ -132,7 +132,7 @@ public final class EventChartUpdater {
     return reply;
   }
 
-  /** All places that are in the way, where the engine names the first ones. */
+  /** Lists all conflicting places, because the engine reports only the first few. */
   private static ProblemException naming(
       ProblemException refused, EventMetadata metadata, Venue next) {
     Integer number = refused.problem().number();

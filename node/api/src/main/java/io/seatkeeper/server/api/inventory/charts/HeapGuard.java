@@ -28,7 +28,6 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   private final TimeSource time;
   private long collectedNanos;
 
-  /** Guards the heap of this process. */
   HeapGuard(HeapUsage usage, TimeSource time) {
     this(new OwnHeap(usage), time);
   }
@@ -68,25 +67,21 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
     return 100 * Math.min(heap.used(), heap.lastNeeded()) / heap.most();
   }
 
-  /** What there is to know of a heap, in bytes. */
+  /** Heap statistics, in bytes. */
   interface Heap {
     long most();
 
-    /** With what nobody needs any more. */
+    /** Includes garbage. */
     long used();
 
-    /** What was still needed when that was last looked at, about. */
+    /** Returns the approximate size of live objects at the last measurement. */
     long lastNeeded();
 
-    /** Clears away what nobody needs; everything stands still meanwhile. */
+    /** Runs a stop-the-world collection. */
     void clear();
   }
 
-  /**
-   * Makes sure that there is room.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when there is not
-   */
+  /** Rejects the request unless this many bytes are free, collecting garbage if necessary. */
   void require(long bytes) {
     requireHeadroom();
     if (heap.most() - heap.used() >= bytes || heap.most() - heap.lastNeeded() >= bytes) {

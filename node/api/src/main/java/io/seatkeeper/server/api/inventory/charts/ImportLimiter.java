@@ -17,13 +17,13 @@ public final class ImportLimiter {
   private static final int AT_ONCE = 2;
   private static final int LATER_SECONDS = 2;
 
-  /** A heap in which one large house has room, and two have not. */
+  /** A heap that fits the import of one large venue, but not two. */
   private static final long SMALL_HEAP_BYTES = 512L << 20;
 
-  /** What the largest house takes while it is read. */
+  /** The memory needed to parse the largest venue. */
   private static final long MAX_NEEDED_BYTES = 96L << 20;
 
-  /** What a byte of a drawing takes, or of a list: those have little more than the labels. */
+  /** Memory per byte of input. Seat lists need more, because they are little more than labels. */
   private static final int DRAWING_FACTOR = 12;
 
   private static final int TABLE_FACTOR = 80;
@@ -39,11 +39,11 @@ public final class ImportLimiter {
   }
 
   /**
-   * Takes a place, which {@link #end} gives back.
+   * Acquires a slot, which {@link #end} releases.
    *
-   * @param patienceMillis how long to wait for one; whoever waits keeps the body that was sent
-   * @param neededBytes what {@link #needed} says
-   * @throws io.seatkeeper.server.problem.ProblemException when there is none, or no memory
+   * @param patienceMillis the maximum wait, during which the request body stays in memory
+   * @param neededBytes the result of {@link #needed}
+   * @throws io.seatkeeper.server.problem.ProblemException if no slot or too little memory is free
    */
   void begin(long patienceMillis, long neededBytes) throws InterruptedException {
     if (!places.tryAcquire(patienceMillis, TimeUnit.MILLISECONDS)) {
@@ -58,14 +58,13 @@ public final class ImportLimiter {
   }
 
   /**
-   * How long a body may wait for its turn: a small one costs nothing meanwhile, and whoever
-   * corrects a list in the box office sends one after the other.
+   * Only small bodies may wait for a slot: they are cheap to retain, and a user who corrects a list
+   * sends several in a row.
    */
   static long patienceMillis(long bodyBytes) {
     return bodyBytes <= SMALL_BODY_BYTES ? 10_000 : 0;
   }
 
-  /** What memory it may take to read a body. */
   static long needed(long bodyBytes, boolean isTable) {
     return Math.min(MAX_NEEDED_BYTES, bodyBytes * (isTable ? TABLE_FACTOR : DRAWING_FACTOR));
   }
@@ -74,7 +73,7 @@ public final class ImportLimiter {
     places.release();
   }
 
-  /** Reads a table of so many bytes, when it is its turn. */
+  /** Parses a spreadsheet while holding a slot. */
   public <T> T readTable(long bodyBytes, Callable<T> work)
       throws InterruptedException, ExecutionException {
     begin(patienceMillis(bodyBytes), needed(bodyBytes, true));
@@ -85,11 +84,7 @@ public final class ImportLimiter {
     }
   }
 
-  /**
-   * Does what takes the processor for long.
-   *
-   * @throws ExecutionException with what {@code work} has thrown
-   */
+  /** Runs CPU-heavy work on a new platform thread, and waits for it. */
   static <T> T compute(Callable<T> work) throws InterruptedException, ExecutionException {
     FutureTask<T> task = new FutureTask<>(work);
     Thread.ofPlatform().daemon().name("import").start(task);

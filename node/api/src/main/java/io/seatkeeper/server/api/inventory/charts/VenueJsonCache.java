@@ -22,7 +22,7 @@ final class VenueJsonCache {
   private static final int KEPT = 8;
   private static final int TAG_BYTES = 12;
 
-  /** The part of the heap that they may take: those of the largest houses have 15 MB each. */
+  /** The cache may use 1/16 of the heap. The largest venues take 15 MB each. */
   private static final int HEAP_PART = 16;
 
   private final long mostBytes;
@@ -36,13 +36,12 @@ final class VenueJsonCache {
     this.mostBytes = mostBytes;
   }
 
-  /** What a document is kept under. */
   record Chart(String workspace, String chart, int version) {}
 
   /**
-   * A venue's document.
+   * A venue's JSON.
    *
-   * @param tag changes with the content, in the quotes that an ETag has
+   * @param tag the quoted ETag, derived from the content
    */
   record Document(Buffer plain, Buffer gzipped, String tag) {
     private long bytes() {
@@ -50,7 +49,7 @@ final class VenueJsonCache {
     }
   }
 
-  /** The drawing that an event is pinned to. May take a while; not for event loops. */
+  /** Returns the drawing that an event is pinned to. Can be slow; not for event loops. */
   Document of(EventMetadata metadata) {
     return of(
         new Chart(metadata.workspace(), metadata.chart(), metadata.chartVersion()),
@@ -63,7 +62,7 @@ final class VenueJsonCache {
     return document;
   }
 
-  /** Forgets those that nobody has asked for since, but for one. */
+  /** Evicts the least recently used entries, but always keeps one. */
   private void forget() {
     long bytes = kept.values().stream().mapToLong(Document::bytes).sum();
     Iterator<Document> eldest = kept.values().iterator();
@@ -73,7 +72,6 @@ final class VenueJsonCache {
     }
   }
 
-  /** How many are kept. */
   synchronized int count() {
     return kept.size();
   }

@@ -17,8 +17,8 @@ final class AbandonedHolds {
   private AbandonedHolds() {}
 
   /**
-   * Whether a hold is worth its place in the log when its turn comes: not when its caller has gone,
-   * or its hold token has ended meanwhile. What the shard knows of, it answers for itself.
+   * Cancels a queued hold if its client has disconnected or its token has expired. Expiry is left
+   * to the shard if it knows the token or the request.
    */
   static CancellationCheck cancellationCheck(Exchange exchange, Shard shard, Request request) {
     TokenLease lease =

@@ -38,7 +38,7 @@ public final class CommandDispatcher {
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
-  /** For so long a caller is not told that what it asks for is moving. */
+  /** The time for which a request waits for a shard move before it is rejected. */
   private static final long PATIENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
   private static final long PAUSE_MILLIS = 20;
@@ -52,7 +52,7 @@ public final class CommandDispatcher {
   /** Runs before a command is sent by a caller that waits. */
   @FunctionalInterface
   public interface BeforeCommand {
-    /** Returns null to let the command go, or the refusal that it would get. */
+    /** Returns null to allow the command, or its rejection. */
     @Nullable Refused before(Shard shard, Command command) throws InterruptedException;
   }
 
@@ -63,11 +63,11 @@ public final class CommandDispatcher {
   }
 
   /**
-   * Sends a command and answers when its reply comes, back on the exchange's loop. While the events
-   * move to another shard it waits, and asks there.
+   * Submits a command, and responds on the exchange's event loop. If the events are moving, it
+   * waits and retries on their new shard.
    *
-   * @param about the events the command names; at least one
-   * @param asking makes the command for the events' shard
+   * @param about the command's events; at least one
+   * @param asking builds the command for the events' shard
    */
   public void submitAsync(
       Exchange exchange,
@@ -82,14 +82,12 @@ public final class CommandDispatcher {
     exchange.progress().sentTo(shard.name(), shard.isLedHere());
   }
 
-  /**
-   * Adds a listener. It does not hear the commands of {@link #submitAsync}, which are about places.
-   */
+  /** Adds a listener. It is not called for the seat commands of {@link #submitAsync}. */
   public void listen(BeforeCommand listener) {
     listeners.add(listener);
   }
 
-  /** A command that may have to be asked again somewhere else. */
+  /** A command that may have to be resubmitted to another shard. */
   private record Ask(
       Exchange exchange,
       List<EventMetadata> about,
@@ -132,7 +130,7 @@ public final class CommandDispatcher {
                 });
   }
 
-  /** Looks where the events are by now; as long as they are known to be frozen nobody is asked. */
+  /** Looks the events up again, and resubmits once they are no longer frozen. */
   private void submitWhereItIs(Ask ask) {
     try {
       List<EventMetadata> about = ask.about().stream().map(events::findAgain).toList();
@@ -156,16 +154,16 @@ public final class CommandDispatcher {
             || rejection == Rejection.GROUP_MOVED.number());
   }
 
-  /** Something that is refused while what it is about moves. */
+  /** An operation that is rejected while its event moves between shards. */
   @FunctionalInterface
   public interface Attempt<T> {
     T make() throws InterruptedException;
   }
 
   /**
-   * Does something, and again while it is refused because of a move. Not for event loops.
+   * Runs an operation, and retries while a shard move rejects it. Not for event loops.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   * @throws io.seatkeeper.server.problem.ProblemException if it is finally rejected
    */
   public <T> T whileMoving(Attempt<T> attempt) throws InterruptedException {
     long beganNanos = time.nanos();
@@ -195,7 +193,7 @@ public final class CommandDispatcher {
     return submit(event.shard(), List.of(event), request);
   }
 
-  /** The same {@link #whileMoving}, with the event looked up anew for each attempt. */
+  /** Submits within {@link #whileMoving}, looking the event up for each attempt. */
   public Reply submit(EventMetadata event, Function<EventMetadata, Request> request)
       throws InterruptedException {
     return whileMoving(
@@ -285,7 +283,7 @@ public final class CommandDispatcher {
     }
   }
 
-  /** Whoever waited for a reply reads what it did, on this node. */
+  /** Guarantees read-your-writes on this node. */
   private static void awaitHere(Shard shard, Reply reply) throws InterruptedException {
     try {
       shard.await(reply.token(), CATCH_UP).get();
@@ -298,12 +296,11 @@ public final class CommandDispatcher {
     }
   }
 
-  /** An answer that carries a causal token. */
   public static ApiResponse stamped(ApiResponse response, CausalToken token) {
     return response.with(TOKEN_HEADER, token.toString());
   }
 
-  /** An answer that carries the reply's causal token. */
+  /** Adds the reply's causal token, and marks a replayed response. */
   public static ApiResponse stamped(ApiResponse response, Reply reply) {
     ApiResponse stamped = stamped(response, reply.token());
     return reply.repeated() ? stamped.with(REPEATED_HEADER, "true") : stamped;

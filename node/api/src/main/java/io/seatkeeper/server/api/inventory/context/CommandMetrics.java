@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Records the outcomes and latencies of commands. */
 record CommandMetrics(MetricRegistry metricRegistry, TimeSource time) {
 
-  /** Counts who asked for places, for the figures of each event. */
   void countAttempt(List<EventMetadata> about, Command command, @Nullable Reply reply) {
     if (command instanceof HoldObjects
         || command instanceof HoldBestAvailable

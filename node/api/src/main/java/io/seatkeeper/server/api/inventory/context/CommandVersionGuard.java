@@ -30,10 +30,10 @@ public final class CommandVersionGuard {
   private final Map<Shard, Integer> reached = new ConcurrentHashMap<>();
 
   /**
-   * A request as the shard takes it. Where events have no sale states yet, buyers take places as
-   * the organiser does.
+   * Downgrades a request to the shard's version. On versions without sale states, buyers take
+   * places as the organiser does.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when there is nothing like it there
+   * @throws io.seatkeeper.server.problem.ProblemException if that version has no equivalent
    */
   Request fitting(Shard shard, Request request) {
     if (!request.by().isEmpty() && !has(shard, VersionedFeature.NAMING.since())) {
@@ -43,7 +43,7 @@ public final class CommandVersionGuard {
     if (command instanceof DeleteEvent deleted
         && !has(shard, VersionedFeature.KEEPING.since())
         && shard.read(view -> hasPaidOrders(view, deleted.event()))) {
-      // It cannot bring an event back, and would forget them for good.
+      // This version cannot undelete an event, so the paid orders would be lost.
       throw Problem.of(
               Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(VersionedFeature.KEEPING.since()))
           .thrown();
@@ -114,7 +114,6 @@ public final class CommandVersionGuard {
     };
   }
 
-  /** Whether people have paid for an event. */
   public static boolean hasPaidOrders(ShardView view, int event) {
     return view.orders(event).stream().anyMatch(OrderView::isPaid);
   }

@@ -30,7 +30,7 @@ public final class CommonRequests {
           String label,
       @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity) {
-    /** How many: 1 when nothing is said. */
+    /** Returns the quantity, which defaults to 1. */
     public int count() {
       return quantity == null ? 1 : quantity;
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommonResponses {
   private CommonResponses() {}
 
-  /** An object with what was asked of it; {@code event} only where several events are asked. */
+  /** A held or booked object. */
   @Json
   @ResponseSchema
   public record TakenObject(

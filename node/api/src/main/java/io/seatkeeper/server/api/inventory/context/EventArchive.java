@@ -38,7 +38,7 @@ public final class EventArchive {
     this.events = events;
   }
 
-  /** Takes what is needed of an event. The orders may be read later; the event may not. */
+  /** Extracts a value from an event. The orders may be read after it returns; the event may not. */
   @FunctionalInterface
   public interface Reader<T> {
     T read(EventView event, Supplier<Stream<OrderView>> orders);
@@ -48,7 +48,7 @@ public final class EventArchive {
   public sealed interface Past {
     Name name();
 
-    /** Takes what is needed of it; null when it is there no more. */
+    /** Returns null if the event no longer exists. */
     <T> @Nullable T read(Reader<T> reader);
 
     /** Its orders by reference. */
@@ -57,7 +57,7 @@ public final class EventArchive {
     @Nullable OrderView order(String reference);
   }
 
-  /** One that can be brought back: its orders still change. */
+  /** A soft-deleted event, whose orders can still change. */
   private record Deleted(Shard shard, Name name) implements Past {
     @Override
     public <T> @Nullable T read(Reader<T> reader) {
@@ -75,7 +75,7 @@ public final class EventArchive {
     }
   }
 
-  /** One that is forgotten, as it was in its last moment. */
+  /** A purged event in its final state. */
   private record Forgotten(DeletedEvents kept, Name name) implements Past {
     @Override
     public <T> T read(Reader<T> reader) {
@@ -105,7 +105,6 @@ public final class EventArchive {
     }
   }
 
-  /** Whether a workspace sells, or only tries how that is. */
   public Mode mode(String workspace) {
     return shards.catalogue().read(ShardView::workspaces).stream()
         .filter(each -> each.workspace().equals(workspace))
@@ -114,7 +113,7 @@ public final class EventArchive {
         .orElse(Mode.LIVE);
   }
 
-  /** The deleted events of a workspace, the first ones first. */
+  /** Returns a workspace's deleted events, by ascending number. */
   public List<Past> of(String workspace) {
     return all(
         name -> name.workspace().equals(workspace),
@@ -178,9 +177,9 @@ public final class EventArchive {
   }
 
   /**
-   * Reads the event that its shop names; when there is none with the key, the last that had it.
+   * Reads the event with a key or, failing that, the latest deleted one that had it.
    *
-   * @throws ProblemException when there was none, or it is not the shop's
+   * @throws ProblemException if there is none in the credential's workspace
    */
   public <T> T read(String key, Credential asking, Reader<T> reader) {
     try {
@@ -202,9 +201,9 @@ public final class EventArchive {
   }
 
   /**
-   * What is wanted of the event with a number, as long as it is there; null when it is not.
+   * Reads an event that is not purged; null if there is none.
    *
-   * @param likely the shard to look at first: each look waits for what is applied there
+   * @param likely the shard to try first, because each read waits for that shard's apply thread
    */
   public <T> @Nullable T living(@Nullable Shard likely, int event, Function<EventView, T> wanted) {
     Reader<T> reader = (seen, _) -> wanted.apply(seen);
@@ -230,7 +229,7 @@ public final class EventArchive {
         });
   }
 
-  /** What is wanted of the deleted event that had a number; null when nothing was kept of it. */
+  /** Reads a purged event; null if nothing was retained of it. */
   public <T> @Nullable T deleted(int event, Function<EventView, T> wanted) {
     Past past = purged(event);
     return past == null ? null : past.read((seen, _) -> wanted.apply(seen));
@@ -252,7 +251,7 @@ public final class EventArchive {
     return new Forgotten(shard.deletedEvents(), name);
   }
 
-  /** An order of a deleted event as it stands now, where it has something of another event. */
+  /** Returns the current state of a deleted event's order, which may live on in another event. */
   public OrderView latest(OrderView order) {
     for (int event : order.events()) {
       for (Shard shard : homeFirst(event).toList()) {

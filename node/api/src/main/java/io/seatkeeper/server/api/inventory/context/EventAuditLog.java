@@ -17,7 +17,7 @@ import java.util.List;
  * stores the part that was written there.
  */
 public record EventAuditLog(ShardRouter shards) {
-  /** One page, as if there were only one trail. */
+  /** Reads one page of the merged log. */
   public AuditPage read(AuditQuery query) {
     boolean oldestFirst = query.direction() == Direction.OLDEST_FIRST;
     Comparator<Long> order = oldestFirst ? Comparator.naturalOrder() : Comparator.reverseOrder();
@@ -46,7 +46,7 @@ public record EventAuditLog(ShardRouter shards) {
     return new AuditPage(records, read);
   }
 
-  /** The arrival elsewhere has the same version, and is what tells of the move. */
+  /** The arrival on the other shard has the same version, and already records the move. */
   private static boolean isDeparture(AuditRecord record) {
     return record.change() instanceof EventChanged event && event.fact() == EventFact.MOVED_AWAY;
   }

@@ -46,7 +46,7 @@ public final class EventDirectory implements AutoCloseable {
 
   private static final Duration ARRIVAL = Duration.ofSeconds(2);
 
-  /** No event has it in its key. */
+  /** Never occurs in an event key. */
   private static final char DELETED_MARK = '~';
 
   private final ShardRouter shards;
@@ -67,10 +67,7 @@ public final class EventDirectory implements AutoCloseable {
     shards.ofEvents().forEach(this::readAll);
   }
 
-  /**
-   * The event; empty when the scope has none. Does not block: an event that was created a moment
-   * ago is read elsewhere first.
-   */
+  /** Finds an event without blocking: a cache miss is loaded on another thread. */
   public CompletionStage<Optional<EventMetadata>> findLater(WorkspaceScope scope, String key) {
     EventMetadata found = known.get(key);
     CompletionStage<Optional<EventMetadata>> read =
@@ -87,7 +84,7 @@ public final class EventDirectory implements AutoCloseable {
     return found == null ? 0 : found.number();
   }
 
-  /** The event, if it has been read before; does not block. */
+  /** Returns the event if it is cached. Does not block. */
   public @Nullable EventMetadata known(WorkspaceScope scope, String key) {
     EventMetadata found = known.get(key);
     return found != null && scope.includes(found.workspace()) ? found : null;
@@ -121,7 +118,7 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /**
-   * The event, read when it has not been yet; may block.
+   * Returns the event, loading it on a cache miss; may block.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when the scope has none
    */
@@ -149,8 +146,8 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /**
-   * The deleted events that had a key, the last one first; may block. Where several had the same
-   * one, each has a name of its own besides, such as {@code gala~17}.
+   * Returns the deleted events that had a key, latest first; may block. Each also has a unique
+   * name, such as {@code gala~17}.
    */
   public List<EventMetadata> deleted(WorkspaceScope scope, String name) {
     String key = keyOf(name);
@@ -162,7 +159,7 @@ public final class EventDirectory implements AutoCloseable {
         .toList();
   }
 
-  /** By which name a deleted event is found, whoever has its key now. */
+  /** Returns a deleted event's unique name, which stays valid when its key is reused. */
   public static String nameOfDeleted(String key, int number) {
     return key + DELETED_MARK + number;
   }
@@ -173,7 +170,7 @@ public final class EventDirectory implements AutoCloseable {
     return mark < 0 ? name : name.substring(0, mark);
   }
 
-  /** Whether that is one of the names of a deleted event. */
+  /** Whether a name is a deleted event's key or its unique name. */
   public static boolean isNamed(String name, String key, int number) {
     return name.equals(key) || name.equals(nameOfDeleted(key, number));
   }
@@ -208,7 +205,7 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /**
-   * The event where it is by now, whatever was known of it; may block.
+   * Evicts the event and loads it from its current shard; may block.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when there is none any more
    */
@@ -217,12 +214,12 @@ public final class EventDirectory implements AutoCloseable {
     return find(WorkspaceScope.of(event), event.key());
   }
 
-  /** Whether the event, as far as this node has heard, is stopped by a move. */
+  /** Whether a move has frozen the event, according to this node's replica. */
   static boolean isFrozen(EventMetadata event) {
     return event.shard().read(view -> view.group(event.group()).state()) == GroupState.FROZEN;
   }
 
-  /** Whether an event is deleted, and can be brought back. */
+  /** Whether an event is soft-deleted. */
   public static boolean isDeleted(EventMetadata event) {
     return event
         .shard()
@@ -257,7 +254,7 @@ public final class EventDirectory implements AutoCloseable {
   }
 
   /**
-   * Waits until this node has heard of a group's arrival, where it has heard of its departure only.
+   * Waits until this node has applied a group's arrival, if it has applied only its departure.
    *
    * @return whether there was something to wait for
    */
@@ -293,19 +290,18 @@ public final class EventDirectory implements AutoCloseable {
     }
   }
 
-  /** Reads all events again: the page may sell others by now, as somebody else takes cards. */
+  /** Reloads all events. A new payment provider can change which ones the built-in page sells. */
   public void readAgain() {
     deletions.incrementAndGet();
     known.clear();
     shards.ofEvents().forEach(this::readAll);
   }
 
-  /** Forgets an event that turned out to be gone. */
   public void forget(EventMetadata event) {
     known.remove(event.key(), event);
   }
 
-  /** The placement group of an event's key: what stands before the first dot, or all of it. */
+  /** Returns an event key's placement group: the part before the first dot, or the whole key. */
   public static String groupOf(String key) {
     int dot = key.indexOf('.');
     return dot < 0 ? key : key.substring(0, dot);
@@ -327,7 +323,6 @@ public final class EventDirectory implements AutoCloseable {
     all.forEach(event -> known.putIfAbsent(event.key(), event));
   }
 
-  /** Hears what happens to the events of one shard. */
   private final class Follower implements ChangeListener {
     private final Shard shard;
 
@@ -348,7 +343,7 @@ public final class EventDirectory implements AutoCloseable {
     }
   }
 
-  /** Runs on the apply thread: forgets at once, reads elsewhere. */
+  /** Runs on the apply thread, so it evicts at once but loads on other threads. */
   private void follow(Shard shard, List<Change> changes) {
     for (Change change : changes) {
       if (change instanceof EventChanged event) {
@@ -370,7 +365,7 @@ public final class EventDirectory implements AutoCloseable {
     }
   }
 
-  /** What was made for the old chart is still right: places keep their indexes. */
+  /** Commands built for the old chart stay valid, because objects keep their indexes. */
   private void chartChanged(Shard shard, int number) {
     deletions.incrementAndGet();
     for (EventMetadata event : known.values()) {
@@ -381,7 +376,7 @@ public final class EventDirectory implements AutoCloseable {
     }
   }
 
-  /** What is read meanwhile may be from before, and is not kept. */
+  /** Counts as an invalidation, because a concurrent load may have read the old value. */
   private void roomChanged(Shard shard, EventChanged change) {
     if (change.detail().equals("ON") || change.detail().equals("OFF")) {
       deletions.incrementAndGet();

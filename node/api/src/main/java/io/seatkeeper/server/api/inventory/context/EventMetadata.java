@@ -17,10 +17,9 @@ import java.util.Locale;
 /**
  * The cached metadata of an event, which does not change while the event stays on its shard.
  *
- * @param labels finds the venue's objects by what people call them
  * @param pageKey the public key with which the built-in page sells it; empty for none
- * @param lineKey the public key with which the page of its line has people come in
- * @param hasRoom whether buyers come in through a waiting room, as far as this node has heard
+ * @param lineKey the public key with which the queue page admits visitors
+ * @param hasRoom whether its waiting room is on, according to this node's replica
  */
 public record EventMetadata(
     Shard shard,
@@ -37,7 +36,6 @@ public record EventMetadata(
     String lineKey,
     boolean hasRoom) {
 
-  /** The event once its waiting room was turned on or off. */
   EventMetadata withRoom(boolean on) {
     return new EventMetadata(
         shard,
@@ -55,7 +53,7 @@ public record EventMetadata(
         on);
   }
 
-  /** The venue, or the newer one that an object has come with since the event was read. */
+  /** Returns the cached venue, or the current one if the object was added since. */
   public Venue venueWith(int object) {
     if (object < venue.objectCount()) {
       return venue;
@@ -72,11 +70,7 @@ public record EventMetadata(
     return newer;
   }
 
-  /**
-   * Refuses the key of somebody else.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when the event is not the workspace's
-   */
+  /** Rejects a credential of another workspace. */
   public void permit(Credential credential) {
     if (credential.workspace().equals(workspace)) {
       return;
@@ -101,7 +95,7 @@ public record EventMetadata(
   }
 
   /**
-   * The objects by their indexes.
+   * Resolves labels to object indexes.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when a label is unknown; it names all
    *     such

@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of a hold token's state on one shard.
  *
- * @param held what it holds there
- * @param asked whether the shard remembers the request that is being answered
- * @param payByLogMillis until when its open order must be paid; {@link Long#MAX_VALUE} for none
+ * @param asked whether the shard has a cached outcome for the current request
+ * @param payByLogMillis the payment deadline of its open order; {@link Long#MAX_VALUE} for none
  */
 public record HoldTokenState(
     Shard shard,
@@ -33,10 +32,10 @@ public record HoldTokenState(
     boolean asked,
     long payByLogMillis) {
 
-  /** A selection with what names its objects, and with the rules of its event. */
+  /** The held objects of one event, with its venue and settings. */
   public record HeldIn(String event, Venue venue, EventSettings rules, Selection selection) {}
 
-  /** What of each shard that knows a token is known. */
+  /** Returns the token's state on each shard that knows it. */
   public static List<HoldTokenState> of(ShardRouter shards, long token, @Nullable RequestKey key) {
     List<HoldTokenState> lives = new ArrayList<>();
     for (Shard shard : shards.ofEvents()) {
@@ -71,26 +70,25 @@ public record HoldTokenState(
         shard, token.deadlineLogMillis(), token.ended(), token.use(), held, asked, payBy);
   }
 
-  /** Those lives that decide what becomes of a token: where it holds something, else all. */
+  /** Returns the states that determine the token's limits: those with holds, or else all. */
   public static List<HoldTokenState> deciding(List<HoldTokenState> lives) {
     List<HoldTokenState> holding =
         lives.stream().filter(holdTokenState -> !holdTokenState.held.isEmpty()).toList();
     return holding.isEmpty() ? lives : holding;
   }
 
-  /** How long the token lives here; 0 or less when it does not. */
+  /** Returns 0 or less if the token has ended on this shard. */
   public long remainingMillis() {
     return ended ? 0 : deadlineLogMillis - shard.logMillis();
   }
 
-  /** What is left to pay the token's open order here; {@link Long#MAX_VALUE} for none. */
+  /** Returns the time left to pay the open order; {@link Long#MAX_VALUE} for none. */
   public long payWithinMillis() {
     return payByLogMillis == Long.MAX_VALUE
         ? Long.MAX_VALUE
         : Math.max(0, payByLogMillis - shard.logMillis());
   }
 
-  /** How often the token may still be extended here. */
   public int extensionsLeft() {
     int left = Integer.MAX_VALUE;
     for (EventSettings rules : rules()) {
@@ -100,7 +98,7 @@ public record HoldTokenState(
     return left;
   }
 
-  /** By how much the token can be extended here at once; 0 or less for not at all. */
+  /** Returns the longest single extension on this shard; 0 or less if none is possible. */
   public long longestMillis() {
     long longest = Long.MAX_VALUE;
     for (EventSettings rules : rules()) {
@@ -110,11 +108,6 @@ public record HoldTokenState(
     return longest;
   }
 
-  /**
-   * Says why the token cannot be extended here.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when it cannot
-   */
   public void checkExtensible() {
     for (EventSettings rules : rules()) {
       if (use.extensions() >= rules.maxExtensions()) {
@@ -134,7 +127,7 @@ public record HoldTokenState(
     return Problem.of(rejection, subject).thrown();
   }
 
-  /** Rather too little than too much where this node does not lead. */
+  /** Underestimates on a follower. */
   private long leaseLeft(EventSettings rules) {
     return rules.maxHoldMillis() - (deadlineLogMillis - shard.leastLogMillis());
   }

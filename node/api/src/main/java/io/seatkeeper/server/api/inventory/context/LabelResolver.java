@@ -24,19 +24,19 @@ public final class LabelResolver {
     this.venue = venue;
   }
 
-  /** The index of the object that is meant, or -1. In a large house the first may take a while. */
+  /** Returns the object's index, or -1. The first inexact lookup in a large venue can be slow. */
   public int indexOf(String typed) {
     int exact = venue.indexOf(typed);
     return exact >= 0 ? exact : alike.find(typed);
   }
 
-  /** The same, whatever stands between section, row and seat: "Stalls A1", or cells of a table. */
+  /** Like {@link #indexOf}, but accepts any separators: "Stalls A1", or spreadsheet cells. */
   public int indexOfPasted(String pasted) {
     int found = indexOf(pasted);
     return found >= 0 ? found : inWords.find(pasted);
   }
 
-  /** A label as words and numbers with one blank between them. */
+  /** Normalises a label to words and numbers separated by single spaces. */
   public static String words(String label) {
     return WORD.matcher(NormalizedText.fold(label))
         .results()
@@ -44,14 +44,11 @@ public final class LabelResolver {
         .collect(Collectors.joining(" "));
   }
 
-  /** Finds the only object whose label has a form. */
+  /** Finds the only object with a given normalised label. */
   private final class Index {
     private final UnaryOperator<String> form;
 
-    /**
-     * For each object the hash of its label's form, above the object's index; sorted. Made when it
-     * is first needed.
-     */
+    /** Sorted and built lazily. Each has a normalised label's hash above the object's index. */
     private volatile long @Nullable [] entries;
 
     Index(UnaryOperator<String> form) {
@@ -95,7 +92,7 @@ public final class LabelResolver {
     return ((long) label.hashCode() << Integer.SIZE) | object;
   }
 
-  /** Events are compared by their venues, whatever has been looked for there. */
+  /** Compares only the venues, ignoring the lazy indexes. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof LabelResolver labels && labels.venue.equals(venue);

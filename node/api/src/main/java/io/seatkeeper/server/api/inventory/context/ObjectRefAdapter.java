@@ -14,7 +14,6 @@ public final class ObjectRefAdapter implements JsonAdapter<ObjectRef> {
   private static final String LABEL = "label";
   private static final String QUANTITY = "quantity";
 
-  /** The adapter; it needs no others. */
   public ObjectRefAdapter(Jsonb others) {}
 
   @Override

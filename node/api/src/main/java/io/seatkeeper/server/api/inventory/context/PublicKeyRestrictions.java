@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Rejects operations that a public key may not perform. */
 public final class PublicKeyRestrictions {
-  /** The longest lease that a browser gets by itself: an hour. */
   public static final long LONGEST_HOLD_MILLIS = 3_600_000;
 
   private PublicKeyRestrictions() {}
@@ -28,7 +27,7 @@ public final class PublicKeyRestrictions {
     }
   }
 
-  /** Refuses to book for a public key of a live workspace. */
+  /** Rejects a booking with a public key of a live workspace. */
   public static void requireTestMode(Credential credential) {
     if (credential.mode() != Mode.TEST) {
       throw Problem.of(
@@ -54,12 +53,7 @@ public final class PublicKeyRestrictions {
             + " later, or have the shop create the token.");
   }
 
-  /**
-   * Refuses, in live workspaces, a buyer whom the shop does not vouch for.
-   *
-   * @param credential with which somebody asks; null for none
-   * @param mode of the workspace
-   */
+  /** Rejects unsigned buyers in live workspaces, unless the credential is a secret key. */
   public static void requireSignature(
       @Nullable Credential credential, Mode mode, @Nullable String signature) {
     boolean organiser = credential != null && credential.secret();
@@ -72,7 +66,7 @@ public final class PublicKeyRestrictions {
   }
 
   /**
-   * The buyer of a new hold token: whom the shop names, or has signed; empty for the token itself.
+   * Returns the buyer that the shop has named or signed; empty if the token stands for the buyer.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when the shop has not signed it
    */
@@ -99,7 +93,7 @@ public final class PublicKeyRestrictions {
     return buyer;
   }
 
-  /** Refuses buyers' names that stand for tokens. */
+  /** Rejects pseudonyms with the prefix reserved for tokens. */
   public static void checkBuyer(String buyer) {
     if (buyer.startsWith(HoldTokenSigner.TOKEN_BUYER)) {
       throw Problems.invalidValue(

@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * The objects that a request names, grouped by event.
  *
- * @param across whether the request could have named several events; its answer then names them too
+ * @param across whether the route accepts several events; the response then names them too
  */
 public record RequestedObjects(List<EventObjects> selections, boolean across) {
   private static final int MAX_OBJECTS = 100;
@@ -35,11 +35,7 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
     return selections.stream().map(EventObjects::event).toList();
   }
 
-  /**
-   * Refuses what no command can be made of.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when nothing is named, or too much
-   */
+  /** Rejects a request with no objects, or too many. */
   public void check() {
     if (selections.isEmpty()) {
       throw Problem.of(Rejection.NOTHING_SELECTED, "").at("/selections").thrown();
@@ -56,7 +52,7 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
     }
   }
 
-  /** Whether every object is named just as it is labelled. */
+  /** Whether every label matches without normalisation. */
   public boolean isExact(List<EventMetadata> about) {
     for (int index = 0; index < about.size(); index++) {
       Venue venue = about.get(index).venue();
@@ -82,7 +78,7 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
     return selected;
   }
 
-  /** What the request named, as its answer shows it. */
+  /** Returns the requested objects for a response. */
   public List<TakenObject> named(List<EventMetadata> about) {
     List<TakenObject> objects = new ArrayList<>();
     for (int index = 0; index < about.size(); index++) {
@@ -94,7 +90,7 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
     return objects;
   }
 
-  /** What an outcome selected, as the answer shows it. */
+  /** Returns an outcome's objects for a response. */
   public static List<TakenObject> taken(
       List<EventMetadata> about, List<Selection> selections, boolean across) {
     List<TakenObject> objects = new ArrayList<>();

@@ -8,7 +8,6 @@ import io.seatkeeper.core.command.Command;
  */
 @FunctionalInterface
 public interface SetupListener {
-  /** Hears nothing. */
   SetupListener NONE = _ -> {};
 
   void carriedOut(Command command);

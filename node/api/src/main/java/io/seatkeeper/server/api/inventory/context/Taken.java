@@ -84,9 +84,9 @@ public record Taken(boolean area, int sold, int ordered, int held) {
   }
 
   /**
-   * What a change does not do for who has places, in sentences.
+   * Returns warnings about places that buyers already have.
    *
-   * @param buyable whether what is in baskets can still be bought
+   * @param buyable whether held places can still be bought
    */
   private List<String> notes(boolean buyable) {
     List<String> sentences = new ArrayList<>();

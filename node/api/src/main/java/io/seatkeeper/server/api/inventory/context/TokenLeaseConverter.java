@@ -17,9 +17,8 @@ public record TokenLeaseConverter(ShardRouter shards) {
   }
 
   /**
-   * What is left of a token, rather too much than too little, as a deadline in a shard's time. A
-   * token whose own deadline has passed lives on where it was extended, and so it does for the
-   * shards that hear of it only now.
+   * Converts a token's remaining time to a deadline in a shard's time, erring on the long side. A
+   * token past its signed deadline that was extended on one shard stays valid on all.
    */
   public TokenLease in(Shard shard, HoldToken token) {
     TokenLease lease = token.lease();
@@ -38,8 +37,7 @@ public record TokenLeaseConverter(ShardRouter shards) {
         shard.equals(shards.catalogue())
             ? lease.deadlineLogMillis()
             : lease.deadlineLogMillis() - shards.catalogue().leastLogMillis() + shard.logMillis();
-    // Elapsed time that no entry has told goes back with the leader: that must not lengthen a
-    // token.
+    // Unlogged elapsed time is lost on a leader change, which must not lengthen a token.
     return until(lease, Math.min(deadline, shard.logMillis() + token.holdMillis()));
   }
 

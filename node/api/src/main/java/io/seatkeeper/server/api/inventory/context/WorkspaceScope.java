@@ -25,7 +25,7 @@ public sealed interface WorkspaceScope {
     return exchange.needsKey() ? of(exchange.credential()) : any();
   }
 
-  /** The workspace of a key. Another workspace's event is refused with 403. */
+  /** The workspace of a key. Another workspace's event is rejected with 403. */
   static WorkspaceScope of(Credential credential) {
     return new OfKey(credential);
   }

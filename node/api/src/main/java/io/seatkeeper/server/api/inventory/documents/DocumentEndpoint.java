@@ -29,18 +29,18 @@ public final class DocumentEndpoint<T extends Record> {
   private final Check<T> check;
   private final View<T> view;
 
-  /** What no bounds can say. */
+  /** Validation beyond the field limits. */
   @FunctionalInterface
   public interface Check<T> {
     /**
-     * What is kept of what was typed.
+     * Returns the record to store.
      *
-     * @throws io.seatkeeper.server.problem.ProblemException when it cannot be right
+     * @throws io.seatkeeper.server.problem.ProblemException if the input is invalid
      */
     T checked(EventMetadata metadata, T typed);
   }
 
-  /** What somebody reads of a paper. */
+  /** Renders a document as a response. */
   @FunctionalInterface
   public interface View<T> {
     ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<T> kept);

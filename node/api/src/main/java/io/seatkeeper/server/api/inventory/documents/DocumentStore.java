@@ -72,33 +72,32 @@ public final class DocumentStore<T> {
   }
 
   /**
-   * A record as it was stored.
+   * A stored record with its revision.
    *
-   * @param revision 0 when nothing was
-   * @param storedWallMillis when that was; 0 for never
+   * @param revision 0 if the document does not exist
+   * @param storedWallMillis 0 if the document does not exist
    */
   public record Kept<T>(
       String workspace, String name, long revision, long storedWallMillis, T record) {
-    /** What was just stored about an event. */
     static <T> Kept<T> of(EventMetadata event, long revision, long nowMillis, T record) {
       return new Kept<>(event.workspace(), event.key(), revision, nowMillis, record);
     }
   }
 
-  /** The record with a name. */
+  /** Returns the kind's default with revision 0 if the document does not exist. */
   public Kept<T> of(String workspace, String name) {
     StoredDocument document = catalogue.read(view -> view.paper(workspace, kind.prefix() + name));
     return document == null ? new Kept<>(workspace, name, 0, 0, kind.absent()) : read(document);
   }
 
-  /** The record that waits with a deleted event. */
+  /** Returns the record retained for a deleted event. */
   public T ofDeleted(String workspace, int event) {
     String name = nameAfterDeletion(kind, event);
     StoredDocument document = catalogue.read(view -> view.paper(workspace, name));
     return document == null ? kind.absent() : parse(document);
   }
 
-  /** All of a workspace, by their names. */
+  /** Returns a workspace's documents by name. */
   public Map<String, Kept<T>> all(String workspace) {
     Map<String, Kept<T>> all = new TreeMap<>();
     for (StoredDocument document : catalogue.read(view -> view.papers(workspace, kind.prefix()))) {
@@ -107,14 +106,13 @@ public final class DocumentStore<T> {
     return all;
   }
 
-  /** The names in a workspace that begin with a text. */
   public List<String> names(String workspace, String beginning) {
     return catalogue.read(view -> view.papers(workspace, kind.prefix() + beginning)).stream()
         .map(this::nameOf)
         .toList();
   }
 
-  /** All of every workspace, without the archived ones. */
+  /** Returns the documents of all workspaces, except archived ones. */
   public List<Kept<T>> all() {
     List<StoredDocument> papers = DocumentMirror.list(catalogue, kind.prefix());
     return papers.stream().map(this::read).toList();
@@ -127,7 +125,7 @@ public final class DocumentStore<T> {
     return document == null ? null : Json.lenient(type).fromJson(document.bytes().toArray());
   }
 
-  /** The command that stores a record in place of whatever is there. */
+  /** Returns the command that stores a record unconditionally. */
   public static <T extends Record> StorePaper replace(
       String workspace, String name, Class<T> type, T record) {
     Bytes bytes = Bytes.copyOf(Json.type(type).toJsonBytes(record));
@@ -142,9 +140,7 @@ public final class DocumentStore<T> {
     return kind.stripPrefix(document.name());
   }
 
-  /**
-   * What a newer build wrote may have more in it; what cannot be read is as if it was not there.
-   */
+  /** Ignores fields added by newer builds. An unreadable document yields the kind's default. */
   private Kept<T> read(StoredDocument document) {
     String place = place(document);
     Kept<T> known = parsed.get(place);
@@ -191,10 +187,10 @@ public final class DocumentStore<T> {
   }
 
   /**
-   * Stores a record in place of one that was read, or of whatever is there.
+   * Stores a record.
    *
-   * @param revision of what was read; {@link PaperCommand#ANY_REVISION} for whatever is there
-   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   * @param revision the expected revision, or {@link PaperCommand#ANY_REVISION}
+   * @throws io.seatkeeper.server.problem.ProblemException if the write is rejected
    */
   public Reply store(String workspace, String name, long revision, T record)
       throws InterruptedException {
@@ -207,13 +203,13 @@ public final class DocumentStore<T> {
     return reply;
   }
 
-  /** A record that was stored, with the log's answer. */
+  /** An updated record with the shard's reply. */
   public record Changed<T>(T record, Reply reply) {}
 
   /**
-   * Changes a record, again if somebody else has just done so.
+   * Reads, modifies and writes a record, retrying on concurrent changes.
    *
-   * @throws ProblemException when it is refused
+   * @throws ProblemException if the write is rejected
    */
   public Changed<T> change(String workspace, String name, UnaryOperator<T> change)
       throws InterruptedException {
@@ -230,12 +226,11 @@ public final class DocumentStore<T> {
     }
   }
 
-  /** How many records were stored through this node. Does not block. */
+  /** Returns the number of writes through this node. Does not block. */
   public long stores() {
     return stores.get();
   }
 
-  /** The revision under which something was stored. */
   public static long revisionOf(Reply reply) {
     return ((PaperStored) reply.outcome()).revision();
   }

@@ -25,7 +25,7 @@ public final class CsvTable implements TableExport {
     return "csv";
   }
 
-  /** Nothing: times say themselves that they are UTC. */
+  /** Empty, because each timestamp is marked as UTC. */
   @Override
   public String timesIn() {
     return "";

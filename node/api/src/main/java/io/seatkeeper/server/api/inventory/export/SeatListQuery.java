@@ -24,15 +24,14 @@ public final class SeatListQuery {
 
   private SeatListQuery() {}
 
-  /** Declares these parameters on a route. */
   public static RouteBuilder addTo(RouteBuilder route) {
     return route.query(ENCODING, SHEET, COLUMNS).booleanQuery(ASK).query(ORDER, VENUE);
   }
 
   /**
-   * Reads them.
+   * Parses the parameters.
    *
-   * @param asks whether the list is to be clear where nobody says otherwise
+   * @param asks the default of {@code ask}: whether an ambiguous list is rejected with a question
    */
   public static SeatListImportOptions read(Exchange exchange, boolean asks) {
     return new SeatListImportOptions(
@@ -54,7 +53,6 @@ public final class SeatListQuery {
     return encoding;
   }
 
-  /** A parameter that says yes or no. */
   public static boolean flag(Exchange exchange, String name, boolean otherwise) {
     String said = given(exchange, name);
     if (!Set.of("", "true", "false").contains(said)) {
@@ -99,7 +97,7 @@ public final class SeatListQuery {
     return columns;
   }
 
-  /** What a parameter says; empty for nothing. */
+  /** Returns the stripped value; empty if absent. */
   public static String given(Exchange exchange, String name) {
     String value = exchange.query(name);
     return value == null ? "" : value.strip();

@@ -35,10 +35,10 @@ public final class TableDownload {
   }
 
   /**
-   * Sends a table. Call on the loop.
+   * Streams a table. Call on the event loop.
    *
-   * @param fileName without its ending
-   * @param over runs once when the download has ended, however
+   * @param fileName without its extension
+   * @param over runs once when the download ends, even on failure
    */
   public static void send(Exchange exchange, String fileName, Download table, Runnable over) {
     new TableDownload(exchange, table, over).begin(fileName);
@@ -59,7 +59,7 @@ public final class TableDownload {
     go();
   }
 
-  /** Has the next part made, away from the loop: packing takes a while. */
+  /** Generates the next chunk off the event loop, because compression is slow. */
   private void go() {
     if (response.closed()) {
       end();
@@ -75,7 +75,7 @@ public final class TableDownload {
     }
   }
 
-  /** Gives up when nobody reads, or the next part could not be made. */
+  /** Aborts when the client stops reading, or the next chunk could not be generated. */
   private void cutOff() {
     end();
     RequestAborter.cutOff(exchange.request());

@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.inventory.export;
 
 /** The rows of a table, read lazily during its download. */
 public interface TableRows extends Download {
-  /** What the table is written in. */
   TableExport format();
 
   @Override

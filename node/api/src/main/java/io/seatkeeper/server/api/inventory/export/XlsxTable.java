@@ -34,22 +34,17 @@ public final class XlsxTable implements TableExport {
   private int row;
   private int column;
 
-  /** How the row's cells from {@link #formattedFrom} on are to look. */
+  /** The number format of the row's cells from {@link #formattedFrom} on. */
   private String format = "";
 
   private int formattedFrom;
 
-  /**
-   * An empty table.
-   *
-   * @param name what its sheet is called
-   * @param zone where clocks show the times that it tells
-   */
+  /** Creates an empty table with a sheet name, and the zone in which times are shown. */
   public XlsxTable(String name, ZoneId zone) {
     this(name, zone, Worksheet.MAX_ROWS);
   }
 
-  /** The same with smaller sheets: what does not fit on one goes on on the next. */
+  /** Creates a table that continues on a new sheet after the given number of rows. */
   XlsxTable(String name, ZoneId zone, int rowsOfSheet) {
     this.name = name;
     this.zone = zone;
@@ -88,7 +83,7 @@ public final class XlsxTable implements TableExport {
     return end();
   }
 
-  /** Has the sheet printed across, as wide as one page. */
+  /** Prints the sheet in landscape, one page wide. */
   public XlsxTable onOnePage() {
     sheet.pageOrientation("landscape");
     sheet.setFitToPage(true);
@@ -205,7 +200,7 @@ public final class XlsxTable implements TableExport {
     return taken;
   }
 
-  /** Columns are as wide as what has come before the sheet's first rows are written needs. */
+  /** Column widths depend only on the cells added before the sheet's first flush. */
   private void writing(Writing step) {
     for (int each = 0; each < widths.length; each++) {
       sheet.width(each, widths[each] + 2);

@@ -55,7 +55,7 @@ public final class DocumentMirror implements Mirror {
     projections.add(projection);
   }
 
-  /** The documents of a folder in every workspace, without the archived ones. */
+  /** Returns the documents with a prefix in all workspaces, except archived ones. */
   public static List<StoredDocument> list(Shard catalogue, String folder) {
     return catalogue.read(
         view ->

@@ -18,7 +18,7 @@ public record DocumentProjection(String folder, String schema, Writer writer) {
      * Adds the rows for a document.
      *
      * @param id of its row in the table of documents
-     * @param name the document's name without the folder
+     * @param name the document's name without the prefix
      */
     void insert(Sql sql, long id, String name, StoredDocument document) throws SQLException;
   }

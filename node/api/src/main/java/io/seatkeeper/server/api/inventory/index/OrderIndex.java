@@ -54,7 +54,7 @@ public final class OrderIndex {
   }
 
   /**
-   * The same for the sums of a period, which must not lack anything.
+   * Runs a query that needs every order of a period, such as a total.
    *
    * @throws ArchiveDamagedException when orders of that time could not be indexed
    */

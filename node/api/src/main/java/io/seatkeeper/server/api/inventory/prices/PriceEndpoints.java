@@ -107,7 +107,7 @@ public final class PriceEndpoints {
     return answer(shop ? PriceList.ofAll(prices, kept, null) : PriceList.of(prices, kept));
   }
 
-  /** What a buyer with a code sees and pays, unless others have used it up. */
+  /** Returns the prices with a promo code applied, unless it is used up. */
   private ApiResponse readWithCode(Exchange exchange) {
     String typed = exchange.body(TypedCode.class).code();
     EventMetadata metadata = events.find(exchange);
@@ -146,8 +146,8 @@ public final class PriceEndpoints {
   }
 
   /**
-   * Sets prices of which others than before need a code. What is hidden from now on is so before it
-   * has its price, and what is shown not before that.
+   * Sets prices along with a change of the hidden types. A type is hidden before it gets its price,
+   * and revealed only afterwards.
    */
   private Reply set(EventMetadata metadata, Prices prices, List<String> before, List<String> hidden)
       throws InterruptedException {
@@ -165,8 +165,8 @@ public final class PriceEndpoints {
   }
 
   /**
-   * The same prices, which the engine takes for others: so who watches the event is told of them
-   * once more when only codes have changed.
+   * Reorders the prices so that the engine sees a change. The live feed then announces them again,
+   * even if only the hidden types have changed.
    */
   private static Prices inOtherOrder(Prices prices) {
     List<Prices.Price> rotated = new ArrayList<>(prices.prices());
@@ -184,7 +184,7 @@ public final class PriceEndpoints {
     return dispatcher.submit(metadata, Request.unkeyed(new SetPrices(metadata.number(), prices)));
   }
 
-  /** The ticket types that need a code; programs that know of none leave it as it is. */
+  /** Returns the ticket types that need a code. An omitted flag leaves a type unchanged. */
   private static List<String> hidden(NewPriceList body, List<String> before) {
     return body.ticketTypes().stream()
         .filter(type -> type.needsCode() == null ? before.contains(type.key()) : type.needsCode())
@@ -208,7 +208,7 @@ public final class PriceEndpoints {
     }
   }
 
-  /** The smallest order has one ticket: it has to be worth a payment. */
+  /** An order of one ticket must be an amount that the provider can charge. */
   private static void check(Prices prices, PaymentProvider provider) {
     for (Prices.Price price : prices.prices()) {
       long least = price.amount() + prices.feePerTicket() + prices.feePerOrder();
@@ -220,10 +220,10 @@ public final class PriceEndpoints {
   }
 
   /**
-   * What an event says of its prices.
+   * A snapshot of an event's prices.
    *
-   * @param ordered whether there are open orders, which keep theirs
-   * @param codeUses how many orders use the code that was asked about
+   * @param ordered whether there are open orders, which keep their prices
+   * @param codeUses the number of orders that use the requested code
    */
   private record Seen(TierAvailability tiers, boolean ordered, int codeUses) {}
 

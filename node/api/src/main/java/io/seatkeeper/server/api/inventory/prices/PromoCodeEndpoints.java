@@ -231,7 +231,7 @@ public final class PromoCodeEndpoints {
     return changed(exchange, metadata, kept -> kept.with(list(kept, key, wanted, signing)));
   }
 
-  /** A new list, or the one that is there with other terms: its codes stay what they are. */
+  /** Returns a new list, or the existing one with new terms and the same codes. */
   private static KeptList list(
       EventPromoCodes kept, String key, NewCodeList wanted, String signing) {
     int next = 0;
@@ -287,7 +287,7 @@ public final class PromoCodeEndpoints {
         });
   }
 
-  // ---- what is told ----
+  // ---- responses ----
 
   private ApiResponse changed(
       Exchange exchange, EventMetadata metadata, UnaryOperator<EventPromoCodes> change)

@@ -37,7 +37,7 @@ public final class PromoCodeExport {
     this.codeHolderStore = codeHolderStore;
   }
 
-  /** What an event knows of its codes. */
+  /** An event's prices and promo code usage. */
   record Seen(Prices prices, List<PromoCodeUsage> used) {}
 
   static Seen find(EventMetadata metadata) {
@@ -55,7 +55,7 @@ public final class PromoCodeExport {
     return found;
   }
 
-  /** What orders call the codes that they use, by how these are compared. */
+  /** Maps each normalised code to its spelling in orders. */
   public static Map<String, String> usedSpellings(EventMetadata metadata) {
     return find(metadata).used().stream()
         .collect(
@@ -65,7 +65,6 @@ public final class PromoCodeExport {
                 (first, _) -> first));
   }
 
-  /** The list that a request names. */
   public static KeptList list(EventPromoCodes kept, Exchange exchange) {
     String key = exchange.param("list");
     KeptList list = kept.named(key);
@@ -106,7 +105,7 @@ public final class PromoCodeExport {
     return table.answer("codes-" + metadata.key() + "-" + list.list());
   }
 
-  /** So that the table can be brought again, its headers are those of such a list. */
+  /** Uses the import's headers, so that the file can be imported again. */
   private void writeOwn(
       EventMetadata metadata, KeptList list, TableExport table, Consumer<String> line) {
     table.head(

@@ -29,10 +29,9 @@ final class PromoCodeTermsCheck {
   }
 
   /**
-   * Looks at what a code of an event is to do.
+   * Rejects invalid terms.
    *
-   * @param place where the terms are in the body
-   * @throws io.seatkeeper.server.problem.ProblemException when something about it is wrong
+   * @param place the JSON pointer of the terms
    */
   void require(EventMetadata metadata, CodeTerms terms, String place) {
     if (terms.percent() != null && terms.amount() != null) {
@@ -84,7 +83,7 @@ final class PromoCodeTermsCheck {
     }
   }
 
-  /** Why a ticket could not be paid with a code; null when all can. Nobody takes a few cents. */
+  /** Returns the reason why a discounted price cannot be charged; null if all can. */
   static @Nullable String fault(
       @Nullable PaymentProvider provider, Prices prices, CodeTerms terms) {
     OrderCode code = PromoCodeValidator.forEngine(new Found("", terms, 0, false));

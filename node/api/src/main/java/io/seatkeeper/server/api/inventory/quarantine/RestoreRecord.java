@@ -46,7 +46,6 @@ public record RestoreRecord(
     return new RestoreRecord(series, restorePointMillis, backupEndMillis, restoredMillis, false);
   }
 
-  /** The command that stores it. */
   public StorePaper store(String workspace) {
     byte[] json = Json.type(RestoreRecord.class).toJsonBytes(this);
     return new StorePaper(

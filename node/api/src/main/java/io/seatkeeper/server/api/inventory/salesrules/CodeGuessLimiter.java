@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
  * address that is blocked for one is blocked for all. Safe on event loops.
  */
 public final class CodeGuessLimiter {
-  /** Wrong codes that an address may try in a minute: a whole school may be behind one. */
+  /** Invalid codes per IP address and minute. A whole school may share an address. */
   static final int MAX_WRONG = 30;
 
   private final TimeSource time;
@@ -31,10 +31,10 @@ public final class CodeGuessLimiter {
   }
 
   /**
-   * Call before a code is looked at.
+   * Call before a code is looked up.
    *
-   * @param place where the request has it
-   * @throws io.seatkeeper.server.problem.ProblemException while the address has to wait
+   * @param place the JSON pointer of the code
+   * @throws io.seatkeeper.server.problem.ProblemException while the address is blocked
    */
   void permit(Exchange exchange, EventMetadata metadata, String place) {
     int waitSeconds =
@@ -52,8 +52,8 @@ public final class CodeGuessLimiter {
   }
 
   /**
-   * A code was wrong. The same one counts once a minute: a page with a code in its address asks
-   * again whenever the map changes.
+   * Counts the same invalid code only once a minute: a page with a code in its URL resends it
+   * whenever the map changes.
    */
   void wrong(Exchange exchange, EventMetadata metadata, String typed) {
     if (!isShop(exchange, metadata)) {
@@ -63,7 +63,7 @@ public final class CodeGuessLimiter {
     }
   }
 
-  /** The shop's own server asks for many buyers. */
+  /** A shop's server is exempt, because it acts for many buyers. */
   private static boolean isShop(Exchange exchange, EventMetadata metadata) {
     Credential credential = exchange.credentialOrNull();
     return credential != null

@@ -25,30 +25,30 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   /**
    * A code with a text of the organiser's choice.
    *
-   * @param code as it was typed at first: orders know it by this
-   * @param plain how it is compared
+   * @param code the original spelling, which orders refer to
+   * @param plain the normalised form
    */
   @Json
   public record KeptCode(String code, String plain, CodeTerms terms, boolean ended) {}
 
   /**
-   * Codes that were made together.
+   * A list of codes created in bulk.
    *
-   * @param first the number of the first of them; the others follow
-   * @param key signs them
+   * @param first the first of their consecutive numbers
+   * @param key the signing key
    */
   @Json
   public record KeptList(
       String list, String name, int first, int codes, String key, CodeTerms terms, boolean ended) {
-    /** What stands for the first number where the organiser brings the codes: none has it. */
+    /** The first number of an imported list. No generated code has it. */
     public static final int OWN = SignedPromoCodes.NUMBERS;
 
-    /** Whether the organiser brings its codes: they are then kept as {@link ImportedCodes}. */
+    /** Whether the codes are stored as {@link ImportedCodes}. */
     public boolean isOwn() {
       return first == OWN;
     }
 
-    /** How many orders may use each of them. */
+    /** Returns the maximum number of orders per code. */
     public int mostOrders() {
       return terms.mostOrders() == null ? 1 : terms.mostOrders();
     }
@@ -59,19 +59,18 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
   }
 
   /**
-   * A code that is there.
+   * A matched promo code.
    *
-   * @param name what orders know it by
-   * @param mostOrders how many orders may use it; 0 for any number
+   * @param name the spelling that orders refer to
+   * @param mostOrders 0 if unlimited
    */
   public record Found(String name, CodeTerms terms, int mostOrders, boolean ended) {}
 
-  /** A code as it is compared: people leave blanks and dashes out, and put others in. */
+  /** Folds a code and removes spaces and hyphens, which buyers enter inconsistently. */
   public static String plain(String typed) {
     return NormalizedText.fold(typed).replace("-", "").replace(" ", "");
   }
 
-  /** The code that somebody typed; null when there is none. */
   @Nullable Found find(String typed) {
     String plain = plain(typed);
     for (KeptCode code : codes) {
@@ -99,7 +98,7 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
     return codes.stream().allMatch(KeptCode::ended) && lists.stream().allMatch(KeptList::ended);
   }
 
-  /** What codes and lists do that have not ended, by what the organiser calls them. */
+  /** Returns the terms of the codes and lists that have not ended, by name. */
   public Map<String, CodeTerms> living(Instant now) {
     Map<String, CodeTerms> living = new LinkedHashMap<>();
     codes.stream()
@@ -116,16 +115,16 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
     return lists.stream().filter(list -> list.list().equals(key)).findFirst().orElse(null);
   }
 
-  /** The list with a number. */
+  /** Returns the list that contains a code number; null for none. */
   public @Nullable KeptList listOf(int number) {
     return lists.stream().filter(list -> list.has(number)).findFirst().orElse(null);
   }
 
   /**
-   * What another date of the event has of them. A code of a list is for one event.
+   * Returns the codes for another date of the event. Lists are never copied.
    *
-   * @param sameSale whether the other date is sold in the same way, with codes that people know
-   * @param moved what a time of this date is for the other one
+   * @param sameSale whether to copy the individual codes
+   * @param moved shifts a time to the other date
    */
   public EventPromoCodes forCopy(boolean sameSale, UnaryOperator<@Nullable String> moved) {
     List<KeptCode> moving =
@@ -135,18 +134,17 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
     return new EventPromoCodes(hidden, sameSale ? moving : List.of(), List.of());
   }
 
-  /** The same with other ticket types that need a code. */
   public EventPromoCodes withHidden(List<String> types) {
     return new EventPromoCodes(List.copyOf(types), codes, lists);
   }
 
-  /** The same with a code in place of the one that reads the same, or as a new one. */
+  /** Adds a code, or replaces the one with the same normalised form. */
   public EventPromoCodes with(KeptCode code) {
     return new EventPromoCodes(
         hidden, put(codes, code, other -> other.plain().equals(code.plain())), lists);
   }
 
-  /** The same with a list in place of the one of that key, or as a new one. */
+  /** Adds a list, or replaces the one with the same key. */
   public EventPromoCodes with(KeptList list) {
     return new EventPromoCodes(
         hidden, codes, put(lists, list, other -> other.list().equals(list.list())));

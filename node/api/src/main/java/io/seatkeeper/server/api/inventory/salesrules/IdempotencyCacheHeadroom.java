@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class IdempotencyCacheHeadroom {
   private static final double OPEN_TO_ALL = 0.9;
 
-  /** So few that a storm of refused holds leaves payments the places for work that may block. */
+  /** Low enough that a storm of rejected holds leaves blocking-work slots for payments. */
   private static final int MAX_LOOKS = 16;
 
   private final ConcurrencyBudget looks = new ConcurrencyBudget(MAX_LOOKS);

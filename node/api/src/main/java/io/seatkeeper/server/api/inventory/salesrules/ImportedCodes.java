@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored form of a list of imported codes. One document fits fifty thousand.
  *
- * @param codes as they were written, in the order of how they are compared
- * @param limits each that some of them have
- * @param limitOf for each code, which of these it has
+ * @param codes as written, sorted by normalised form
+ * @param limits the distinct limits
+ * @param limitOf each code's index into the limits
  */
 @Json
 public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Integer> limitOf) {
   static final ImportedCodes NONE = new ImportedCodes(List.of(), List.of(), List.of());
 
-  /** What a line says of its code; the list's terms count for what it leaves out. */
+  /** The limits from one imported row. Omitted values default to the list's terms. */
   @Json
   public record OwnLimit(
       @Nullable Integer mostOrders,
@@ -33,7 +33,7 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
       @Nullable String from,
       @Nullable String until) {
 
-    /** The terms of its list within this limit: a code is valid where both times say so. */
+    /** Applies these limits to the list's terms. The validity periods are intersected. */
     public CodeTerms over(CodeTerms list) {
       return new CodeTerms(
           list.opens(),
@@ -60,7 +60,7 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
   /** A code with its limit. */
   public record OwnCode(String code, OwnLimit limit) {}
 
-  /** Keeps codes, which are given by how they are compared. */
+  /** Creates a list from codes keyed by normalised form. */
   public static ImportedCodes of(SortedMap<String, OwnCode> byPlain) {
     Map<OwnLimit, Integer> limits = new LinkedHashMap<>();
     List<Integer> limitOf = new ArrayList<>();
@@ -74,12 +74,10 @@ public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Inte
         limitOf);
   }
 
-  /** The code at a place of {@link #codes}. */
   public OwnCode at(int place) {
     return new OwnCode(codes.get(place), limits.get(limitOf.get(place)));
   }
 
-  /** The code that somebody typed; null when there is none. */
   public @Nullable OwnCode find(String typed) {
     int place =
         Collections.binarySearch(codes, typed, Comparator.comparing(EventPromoCodes::plain));

@@ -25,7 +25,7 @@ public final class OnlineSaleGate {
   private volatile BiFunction<EventMetadata, Instant, Closed> rule = (_, _) -> Closed.NO;
   private volatile LongSupplier changes = () -> 0;
 
-  /** For whom booking has closed. */
+  /** The buyers for whom booking has closed. */
   public enum Closed {
     NO,
     /** The built-in page has no payment method left. Shops take payments themselves. */
@@ -70,7 +70,7 @@ public final class OnlineSaleGate {
     return null;
   }
 
-  /** Null for the one request that is to read it again; the others use the old value meanwhile. */
+  /** Returns null to the one request that must refresh it; others use the old value meanwhile. */
   private @Nullable Closed cached(EventMetadata event) {
     Cached known = cache.get(event.number());
     if (known == null || known.changes != changes.getAsLong()) {

@@ -17,11 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A presale code as entered. Only its hash is passed on.
  *
- * @param hash SHA-256 of the code as people see it, hexadecimal; empty for no code
- * @param earlierHash what the code was announced with by builds that compared its characters
+ * @param hash SHA-256 of the normalised code, hexadecimal; empty for no code
+ * @param earlierHash the hash stored by older builds, which only stripped and upper-cased it
  */
 public record PresaleCode(String hash, String earlierHash) {
-  /** No code. */
   public static final PresaleCode NONE = new PresaleCode("", "");
 
   /**
@@ -49,17 +48,15 @@ public record PresaleCode(String hash, String earlierHash) {
     return new PresaleCode(sha256(seen), sha256(plain));
   }
 
-  /** Whether a code was given at all. */
   public boolean isGiven() {
     return !hash.isEmpty();
   }
 
-  /** Whether it is the code of a presale. */
   public boolean opens(PresaleWindow window) {
     return window.codeHash().equals(hash) || window.codeHash().equals(earlierHash);
   }
 
-  /** Who has the code, by the hash that the events know. */
+  /** Returns a buyer with whichever of the two hashes the events have stored. */
   Caller buyer(List<EventMetadata> about) {
     boolean earlier = !hash.equals(earlierHash) && about.stream().anyMatch(this::isEarlierIn);
     return new Caller.Buyer(earlier ? earlierHash : hash);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class PriceBodies {
   private PriceBodies() {}
 
-  /** What who watches an event is told at first, and whenever its prices change. */
+  /** Returns the live feed message sent on connection and after each price change. */
   public static LiveAnnouncement announcement(PromoCodeStore codes, TimeSource time) {
     return new LiveAnnouncement(
         "prices",
@@ -80,7 +80,7 @@ public final class PriceBodies {
       return of(prices, tiers, types(prices, codes.hidden()), notes, codes, null, null);
     }
 
-    /** What a buyer with a code sees and pays. */
+    /** Returns the prices with a promo code applied. */
     public static PriceList with(
         TierAvailability tiers, EventPromoCodes codes, EventPromoCodes.Found code) {
       Prices prices = tiers.prices();
@@ -187,10 +187,10 @@ public final class PriceBodies {
           @FieldLimits(most = Limits.PRICES)
           List<PriceOfTicket> prices) {
     /**
-     * What the log is told.
+     * Validates and converts to the engine's form.
      *
      * @param current has the tiers of the types for which none is given
-     * @throws io.seatkeeper.server.problem.ProblemException when nobody pays in the currency
+     * @throws io.seatkeeper.server.problem.ProblemException if the currency is unsupported
      */
     public Prices checked(Prices current) {
       if (!currency.isEmpty() && digits(currency) < 0) {
@@ -225,7 +225,7 @@ public final class PriceBodies {
     }
   }
 
-  /** A sort of ticket; the first of an event is what a ticket is when nothing is said. */
+  /** A ticket type. An event's first is its default. */
   @io.avaje.jsonb.Json
   @ApiDoc
   public record TypeOfTicket(
@@ -237,7 +237,7 @@ public final class PriceBodies {
           @Nullable Boolean needsCode,
       @Nullable PriceTier tier) {}
 
-  /** What a ticket of a type costs in a category, in minor units. */
+  /** The price of a ticket type in a category. */
   @io.avaje.jsonb.Json
   @ApiDoc
   public record PriceOfTicket(
@@ -250,7 +250,7 @@ public final class PriceBodies {
   @ResponseSchema
   public record CurrencyList(
       @ApiDoc("The currencies, sorted by code.") List<CurrencyDigits> items) {
-    /** All of ISO 4217 that somebody can pay in, by their codes. */
+    /** Returns all payable ISO 4217 currencies, sorted by code. */
     public static CurrencyList all() {
       return new CurrencyList(
           Currency.getAvailableCurrencies().stream()
@@ -261,7 +261,7 @@ public final class PriceBodies {
     }
   }
 
-  /** A currency, and the digits behind the point of an amount in it. */
+  /** A currency with its number of decimal places. */
   @io.avaje.jsonb.Json
   @ResponseSchema
   public record CurrencyDigits(
@@ -269,7 +269,7 @@ public final class PriceBodies {
       @ApiDoc("The currency's number of decimal places: with two, 6500 is 65.00.")
           int currencyDigits) {}
 
-  /** Digits behind the point in a currency; 0 for none, -1 when there is no such money. */
+  /** Returns a currency's decimal places; 0 for a free event, -1 if it is unsupported. */
   public static int digits(String currency) {
     if (currency.isEmpty()) {
       return 0;

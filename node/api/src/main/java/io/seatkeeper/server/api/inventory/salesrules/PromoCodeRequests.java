@@ -18,7 +18,7 @@ public final class PromoCodeRequests {
 
   private PromoCodeRequests() {}
 
-  /** What a code does, and for how long. */
+  /** A promo code's effect and limits. */
   @Json
   @ApiDoc("Omitted fields mean no limit and no discount.")
   public record CodeTerms(
@@ -42,7 +42,7 @@ public final class PromoCodeRequests {
       @ApiDoc("When it becomes valid, in ISO 8601 with an offset.") @FieldLimits(most = 40)
           @Nullable String from,
       @ApiDoc("When it expires.") @FieldLimits(most = 40) @Nullable String until) {
-    /** Those of a code that cannot be read. */
+    /** The fallback for an unreadable code. */
     static final CodeTerms NONE = new CodeTerms(null, null, null, null, null, null, null, null);
 
     public List<String> opened() {
@@ -57,7 +57,6 @@ public final class PromoCodeRequests {
       return until != null && !now.isBefore(Instant.parse(until));
     }
 
-    /** The same at other times. */
     CodeTerms movedBy(UnaryOperator<@Nullable String> moved) {
       return new CodeTerms(
           opens,
@@ -75,7 +74,7 @@ public final class PromoCodeRequests {
     }
   }
 
-  /** Codes to make in one step, each for one order unless more is said. */
+  /** Codes to generate in bulk; single-use by default. */
   @Json
   @ApiDoc
   public record NewCodeList(
@@ -88,7 +87,7 @@ public final class PromoCodeRequests {
           int codes,
       @ApiDoc("The terms of each code.") CodeTerms terms) {}
 
-  /** The code that somebody has typed. */
+  /** A code as entered by a buyer. */
   @Json
   @ApiDoc
   public record TypedCode(

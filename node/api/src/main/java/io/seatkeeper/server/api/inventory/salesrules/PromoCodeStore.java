@@ -42,7 +42,7 @@ public final class PromoCodeStore {
 
   private final DocumentStore<EventPromoCodes> folder;
 
-  /** Parts of the same paper: they are deleted and come back with it. */
+  /** Parts of the same document, which are deleted and restored with it. */
   private final DocumentStore<ImportedCodes> parts;
 
   public PromoCodeStore(DocumentStores stores) {
@@ -58,7 +58,6 @@ public final class PromoCodeStore {
     return folder.of(workspace, event).record();
   }
 
-  /** The code of an event that somebody typed; null when there is none. */
   @Nullable Found find(EventMetadata event, String typed) {
     Found made = of(event).find(typed);
     if (made != null) {
@@ -73,7 +72,7 @@ public final class PromoCodeStore {
     return new Found(own.code(), terms, Objects.requireNonNull(terms.mostOrders()), list.ended());
   }
 
-  /** The list in which the organiser has brought a code, rather one that goes on; null for none. */
+  /** Returns the imported list with a code, preferring an active one; null for none. */
   public @Nullable KeptList ownListOf(EventMetadata event, String typed) {
     return of(event).lists().stream()
         .filter(list -> list.isOwn() && own(event, list).find(typed) != null)
@@ -81,12 +80,10 @@ public final class PromoCodeStore {
         .orElse(null);
   }
 
-  /** The codes that were brought for a list. */
   public ImportedCodes own(EventMetadata event, KeptList list) {
     return parts.of(event.workspace(), partOf(event, list)).record();
   }
 
-  /** Keeps other codes for a list. */
   public Reply setOwn(EventMetadata event, KeptList list, ImportedCodes codes)
       throws InterruptedException {
     return parts.store(event.workspace(), partOf(event, list), PaperCommand.ANY_REVISION, codes);
@@ -101,7 +98,6 @@ public final class PromoCodeStore {
     return without(prices, of(workspace, event).hidden());
   }
 
-  /** Prices without some ticket types. */
   public static Prices without(Prices prices, List<String> hidden) {
     return hidden.isEmpty()
         ? prices
@@ -115,7 +111,7 @@ public final class PromoCodeStore {
                 .toList());
   }
 
-  /** The prices of an event as its shard has them; those of no event are free. */
+  /** Reads an event's prices from its shard; free if the event does not exist. */
   public static Prices pricesOf(EventMetadata event) {
     Prices prices =
         event
@@ -129,9 +125,9 @@ public final class PromoCodeStore {
   }
 
   /**
-   * Changes what is kept, again if somebody else has just done so.
+   * Updates the codes, retrying on concurrent changes.
    *
-   * @throws ProblemException when it is refused
+   * @throws ProblemException if the write is rejected
    */
   public Reply change(String workspace, String event, UnaryOperator<EventPromoCodes> change)
       throws InterruptedException {

@@ -42,13 +42,12 @@ public final class PromoCodeValidator {
     this.limiter = limiter;
   }
 
-  /** A ticket of an order that is to be. */
   private record Wanted(int event, String ticketType, int quantity) {}
 
   /**
-   * The code of an event that somebody typed.
+   * Returns the entered promo code.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is none, or not valid now
+   * @throws io.seatkeeper.server.problem.ProblemException if it is unknown, or not valid now
    */
   public Found find(Exchange exchange, EventMetadata event, String typed) {
     limiter.permit(exchange, event, "/code");
@@ -72,10 +71,9 @@ public final class PromoCodeValidator {
   }
 
   /**
-   * The code of a presale that a buyer typed, right or wrong; none where none was given.
+   * Returns the entered presale code even if it is wrong, or {@link PresaleCode#NONE}.
    *
-   * @param about the events that it may be for
-   * @throws io.seatkeeper.server.problem.ProblemException when it cannot be one
+   * @throws io.seatkeeper.server.problem.ProblemException if it is malformed or rate limited
    */
   public PresaleCode presaleCode(
       Exchange exchange, List<EventMetadata> about, @Nullable String typed) {
@@ -84,7 +82,7 @@ public final class PromoCodeValidator {
     }
     limiter.permit(exchange, about.getFirst(), PRESALE_CODE);
     PresaleCode code = PresaleCode.of(typed, PRESALE_CODE);
-    // The page tries each code for presales and for prices: who has one of them guesses none.
+    // The page tries each code as both presale and promo code, so a match of either is no guess.
     if (about.stream().noneMatch(event -> isOfPresale(event, code))
         && about.stream().noneMatch(event -> store.find(event, typed) != null)) {
       limiter.wrong(exchange, about.getFirst(), typed);
@@ -92,10 +90,7 @@ public final class PromoCodeValidator {
     return code;
   }
 
-  /**
-   * On whose behalf a request asks: whoever shows the secret key is the organiser, everybody else a
-   * buyer, perhaps with a code.
-   */
+  /** Returns the organiser for a secret key, otherwise a buyer with an optional presale code. */
   public Caller caller(Exchange exchange, List<EventMetadata> about, @Nullable String presaleCode) {
     if (!exchange.credential().secret()) {
       return presaleCode(exchange, about, presaleCode).buyer(about);
@@ -131,11 +126,11 @@ public final class PromoCodeValidator {
   }
 
   /**
-   * What a code makes of an order. A code that changes nothing about it is not used up by it.
+   * Returns the code to apply to an order. A code that has no effect on it is not consumed.
    *
-   * @param items what is ordered; nothing for all that the token holds
-   * @throws io.seatkeeper.server.problem.ProblemException when the code is not for this order, or a
-   *     ticket needs one
+   * @param items empty for everything that the token holds
+   * @throws io.seatkeeper.server.problem.ProblemException if the code does not apply, or a ticket
+   *     needs one
    */
   public OrderCode codeOf(
       Exchange exchange,
@@ -169,7 +164,6 @@ public final class PromoCodeValidator {
     return tickets == 0 ? OrderCode.NONE : forEngine(code);
   }
 
-  /** A code as the engine takes it. */
   public static OrderCode forEngine(Found code) {
     CodeTerms terms = code.terms();
     return new OrderCode(
@@ -201,7 +195,7 @@ public final class PromoCodeValidator {
     }
   }
 
-  /** The same for another event that the order has something of. */
+  /** Returns the hidden ticket types of another event in the order. */
   private List<String> hiddenOf(EventMetadata event, int other) {
     String key =
         event
@@ -238,7 +232,7 @@ public final class PromoCodeValidator {
             .toList();
   }
 
-  /** A ticket of which no type is said is of the event's first. */
+  /** An empty ticket type means the event's first. */
   private static Wanted wanted(ShardView view, int event, String ticketType, int quantity) {
     EventView seen = ticketType.isEmpty() ? view.event(event) : null;
     List<Prices.TicketType> types = seen == null ? List.of() : seen.prices().ticketTypes();

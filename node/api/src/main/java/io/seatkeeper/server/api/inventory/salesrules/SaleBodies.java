@@ -28,16 +28,11 @@ public final class SaleBodies {
 
   private final LongSupplier wallMillis;
 
-  /**
-   * Documents by a clock.
-   *
-   * @param wallMillis milliseconds since the epoch
-   */
   public SaleBodies(LongSupplier wallMillis) {
     this.wallMillis = wallMillis;
   }
 
-  /** Where a sale stands. */
+  /** The status of a sale. */
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "EventSale", nulls = true)
   public record Sale(
@@ -63,7 +58,7 @@ public final class SaleBodies {
               each = "A sentence.")
           List<String> notes) {}
 
-  /** A time in which buyers with a code may buy. */
+  /** The status of a presale. */
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "PresaleState")
   record Presale(
@@ -76,8 +71,8 @@ public final class SaleBodies {
       @ApiDoc("Time until it ends.") long endsInMillis) {}
 
   /**
-   * What who watches an event is told of its sale: first of all, and whenever it changes, or what
-   * is kept for whom may have.
+   * Returns the live feed message sent first on connection, and whenever the sale changes or the
+   * withheld seats may have.
    */
   public LiveAnnouncement announcement() {
     return new LiveAnnouncement(
@@ -93,10 +88,10 @@ public final class SaleBodies {
   }
 
   /**
-   * A sale as it stands now.
+   * Serialises a sale's current status.
    *
    * @param appliedWallMillis the wall time that the sale's shard has reached
-   * @param notes what the organiser should know
+   * @param notes warnings for the organiser
    */
   public byte[] json(EventSale sale, long appliedWallMillis, List<String> notes) {
     Sale document = document(sale, Math.max(appliedWallMillis, now()), notes);
@@ -108,12 +103,10 @@ public final class SaleBodies {
         });
   }
 
-  /** The time by which sales are told. */
   public long now() {
     return wallMillis.getAsLong();
   }
 
-  /** The zone in which an event's times are told. */
   public static String timeZone(SaleSchedule schedule) {
     return schedule.timeZone().isEmpty() ? UTC : schedule.timeZone();
   }
@@ -147,12 +140,10 @@ public final class SaleBodies {
     return Instant.ofEpochMilli(millis).toString();
   }
 
-  /** A state as the API writes it. */
   public static String word(SaleState state) {
     return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The state of a word that {@link #word} made. */
   public static SaleState state(String word) {
     return SaleState.valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
   }

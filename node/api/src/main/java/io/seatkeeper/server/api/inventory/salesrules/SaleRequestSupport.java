@@ -53,9 +53,8 @@ public final class SaleRequestSupport {
   }
 
   /**
-   * On whose behalf a request takes places, and which channels' it may take: whoever shows the
-   * secret key is the organiser, everybody else a buyer. Only the organiser names channels: their
-   * names are no secret, a presale's code is.
+   * Returns the caller and the channels that it may use. Only the secret key may name channels:
+   * unlike presale codes, their names are not secret.
    */
   ChannelAccess access(
       Exchange exchange,
@@ -85,7 +84,6 @@ public final class SaleRequestSupport {
     return text == null ? null : exchange.holdToken(text);
   }
 
-  /** Two fields of which a request gives one. */
   public static RuntimeException conflict(String field, String other) {
     return Problem.of(
             ProblemCode.FIELDS_IN_CONFLICT,

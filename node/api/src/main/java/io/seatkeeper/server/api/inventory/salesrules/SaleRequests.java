@@ -14,7 +14,7 @@ public final class SaleRequests {
 
   private SaleRequests() {}
 
-  /** An announcement, in place of the one before. */
+  /** A sale schedule, which replaces the previous one. */
   @Json
   @ApiDoc(value = "An on-sale time, presales, or both.", as = "SaleSchedule")
   public record Schedule(
@@ -28,9 +28,9 @@ public final class SaleRequests {
           @Nullable List<Presale> presales) {}
 
   /**
-   * A time in which buyers with a code may buy.
+   * A period in which buyers with a code may buy.
    *
-   * @param code null to keep the one that was announced before
+   * @param code null to keep the existing code
    */
   @Json
   @ApiDoc(as = "SalePresale")
@@ -45,7 +45,7 @@ public final class SaleRequests {
           String from,
       @ApiDoc("When the presale ends.") @FieldLimits(least = 1, most = TIME) String until) {}
 
-  /** A step of a sale. */
+  /** A change of a sale's state. */
   @Json
   @ApiDoc(as = "SaleStep")
   public record State(

@@ -23,7 +23,7 @@ public final class SaleScheduleBuilder {
   private SaleScheduleBuilder() {}
 
   /**
-   * The announcement that takes the place of another.
+   * Builds the schedule that replaces another.
    *
    * @throws io.seatkeeper.server.problem.ProblemException when a time, the zone or a code is wrong
    */
@@ -45,7 +45,7 @@ public final class SaleScheduleBuilder {
     return new SaleSchedule(onSale, timeZone(body.timeZone()), windows);
   }
 
-  /** The code of a channel; where it has had several, that of the presale with the same time. */
+  /** Returns a channel's code hash; of several, that of the presale with the same start or end. */
   private static String keptHash(
       SaleSchedule before, String channel, long from, long until, String place) {
     List<String> hashes = hashes(before, window -> window.channel().equals(channel));
@@ -73,9 +73,9 @@ public final class SaleScheduleBuilder {
   }
 
   /**
-   * A time that somebody sent.
+   * Parses an ISO 8601 time.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is none
+   * @throws io.seatkeeper.server.problem.ProblemException if it is invalid
    */
   public static long millis(String time, String place) {
     try {
@@ -84,7 +84,7 @@ public final class SaleScheduleBuilder {
         return instant.toEpochMilli();
       }
     } catch (DateTimeException _) {
-      // Said below, with what it should be.
+      // Reported below, with the expected format.
     }
     throw Problems.invalidValue(
         place,

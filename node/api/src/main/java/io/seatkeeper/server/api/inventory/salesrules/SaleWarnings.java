@@ -19,10 +19,9 @@ public final class SaleWarnings {
   private SaleWarnings() {}
 
   /**
-   * Notes on an event after a command about its sale.
+   * Returns the warnings after a sale command.
    *
-   * @param before what its sale was
-   * @param now by which clock presales run
+   * @param now the wall time against which presales are checked
    */
   public static List<String> of(EventView event, Command command, EventSale before, long now) {
     EventSale sale = event.sale();

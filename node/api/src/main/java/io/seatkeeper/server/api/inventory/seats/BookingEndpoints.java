@@ -102,7 +102,7 @@ public final class BookingEndpoints {
     return ApiResponse.json(201, new Booked(booked.order(), objects, booked.objects()));
   }
 
-  /** The reference of an order that the caller gave none: the same whenever it asks again. */
+  /** Derives a reference from the idempotency key, so that retries get the same one. */
   private static String orderOf(RequestKey key) {
     HexFormat hex = HexFormat.of();
     return "o-" + hex.toHexDigits(key.identityHigh()) + hex.toHexDigits(key.identityLow());

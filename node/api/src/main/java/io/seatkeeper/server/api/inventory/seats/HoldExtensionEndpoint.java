@@ -87,7 +87,7 @@ public final class HoldExtensionEndpoint {
     return extended(response, HoldTokenState.deciding(HoldTokenState.of(shards, number, null)));
   }
 
-  /** What moves to another shard just now is listed by none; the one that it leaves says so. */
+  /** No shard lists a token whose holds are moving, but the source shard's rejection reveals it. */
   private void checkNotMoving(long token) throws InterruptedException {
     for (Shard shard : shards.ofEvents()) {
       try {

@@ -18,7 +18,7 @@ import java.util.Set;
 /** Finds the objects in a pasted list: a spreadsheet column, or several labels on one line. */
 public final class SeatLabelLookupEndpoint {
 
-  /** Labels may have commas and blanks in them: what is found whole is not torn apart. */
+  /** Tried in order, and only on text that matches no label: labels may contain separators. */
   private static final List<String> SEPARATORS = List.of("[\\t\\r\\n]+", "[;\"]+", ",+", "\\h+");
 
   private final EventDirectory events;
@@ -46,7 +46,7 @@ public final class SeatLabelLookupEndpoint {
     return ApiResponse.json(200, new Found(List.copyOf(found), unknown));
   }
 
-  /** Adds what a text names to {@code found}, and returns what is not there. */
+  /** Adds the matching labels to {@code found}, and returns the unmatched parts. */
   private static List<String> missing(
       EventMetadata metadata, String text, List<String> separators, Set<String> found) {
     if (text.isBlank()) {
@@ -65,7 +65,7 @@ public final class SeatLabelLookupEndpoint {
     for (String part : text.split(separators.getFirst(), -1)) {
       unknown.addAll(missing(metadata, part, separators.subList(1, separators.size()), parts));
     }
-    // Blanks part labels only where each part is one: "row 5" is told of as it was written.
+    // Split at spaces only if every part is a label, so that "row 5" is reported as written.
     if (separators.size() == 1 && !unknown.isEmpty()) {
       return List.of(text.strip());
     }

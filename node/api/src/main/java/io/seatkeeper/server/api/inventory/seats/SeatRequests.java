@@ -21,7 +21,7 @@ public final class SeatRequests {
 
   private SeatRequests() {}
 
-  /** Objects of one event to hold, or what to look for. */
+  /** A hold of specific or best available objects in one event. */
   @Json
   @ApiDoc("Either objects or bestAvailable.")
   public record Hold(
@@ -47,7 +47,7 @@ public final class SeatRequests {
           @FieldLimits(most = FieldLimits.MAX_ITEMS)
           List<String> lines) {}
 
-  /** What a buyer may use besides what everybody may. */
+  /** A buyer's additional access: channels or a presale code. */
   @Json
   @ApiDoc
   public record Means(
@@ -60,7 +60,7 @@ public final class SeatRequests {
           @Nullable List<String> channels,
       @ApiDoc("A presale code.") @FieldLimits(least = 1, most = 64) @Nullable String presaleCode) {}
 
-  /** What the best places must be like. */
+  /** The criteria for best available places. */
   @Json
   @ApiDoc
   public record BestAvailable(
@@ -227,7 +227,7 @@ public final class SeatRequests {
           @FieldLimits(least = 64, most = 64)
           @Nullable String buyerSignature) {}
 
-  /** How much longer a hold token is to live. */
+  /** A hold token extension. */
   @Json
   @ApiDoc
   public record Extension(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class SeatResponses {
   private SeatResponses() {}
 
-  /** Objects are held. */
+  /** The result of a hold. */
   @Json
   @ResponseSchema
   public record Held(
@@ -21,7 +21,7 @@ public final class SeatResponses {
       @ApiDoc("Time until the token expires.") long remainingMillis,
       @ApiDoc("The held objects.") List<TakenObject> objects) {}
 
-  /** Objects are sold. */
+  /** The result of a booking. */
   @Json
   @ResponseSchema
   public record Booked(
@@ -30,17 +30,17 @@ public final class SeatResponses {
       @ApiDoc("The number of objects that this request booked; 0 if the order already had them.")
           int booked) {}
 
-  /** Objects are free. */
+  /** The result of a release. */
   @Json
   @ResponseSchema
   public record Released(@ApiDoc("The number of objects released.") int released) {}
 
-  /** Objects have another status. */
+  /** The result of a status change. */
   @Json
   @ResponseSchema
   public record StatusChanged(@ApiDoc("The number of objects whose status changed.") int changed) {}
 
-  /** Objects have other properties. */
+  /** The result of a property update. */
   @Json
   @ResponseSchema
   public record Updated(
@@ -48,14 +48,14 @@ public final class SeatResponses {
       @ApiDoc("The state of each object after the update, in request order.")
           List<UpdatedObject> objects) {}
 
-  /** A hold token was made. */
+  /** A new hold token. */
   @Json
   @ResponseSchema
   public record NewToken(
       @ApiDoc("The signed token. Send it back unmodified.") String holdToken,
       @ApiDoc("Time until the token expires.") long remainingMillis) {}
 
-  /** What a hold token has. */
+  /** A hold token's lifetime and holds. */
   @Json
   @ResponseSchema
   public record TokenState(
@@ -63,7 +63,7 @@ public final class SeatResponses {
       @ApiDoc("The number of extensions left.") int extensionsLeft,
       @ApiDoc("The held objects.") List<HeldObject> objects) {}
 
-  /** A hold token lives longer. */
+  /** The result of a hold token extension. */
   @Json
   @ResponseSchema
   public record Extended(
@@ -80,7 +80,7 @@ public final class SeatResponses {
       @ApiDoc("The object's label.") String label,
       @ApiDoc("The quantity.") int quantity) {}
 
-  /** What the organiser has set aside: objects by channel, and blocked ones by reason. */
+  /** An event's allocations: objects by channel, and blocked ones by reason. */
   @Json
   @ResponseSchema
   public record Plan(
@@ -89,7 +89,7 @@ public final class SeatResponses {
       @ApiDoc("Blocked objects by reason.") List<BlockedShare> blocks,
       @ApiDoc("Areas by channel.") List<AreaShares> areas) {}
 
-  /** What is kept for others than who asks. */
+  /** The objects withheld from the caller. */
   @Json
   @ResponseSchema
   public record Kept(
@@ -100,7 +100,7 @@ public final class SeatResponses {
       @ApiDoc("Whether the submitted presale code unlocks a presale now; absent if none was sent.")
           @Nullable Boolean codeOpens) {}
 
-  /** What somebody's list of labels names. */
+  /** The result of a label lookup. */
   @Json
   @ResponseSchema
   public record Found(
@@ -120,7 +120,7 @@ public final class SeatResponses {
       @ApiDoc("The reason for the block.") String reason,
       @ApiDoc("The blocked objects.") List<String> labels) {}
 
-  /** How an area's capacity is shared among channels; the first, without a name, is the rest. */
+  /** An area's allotments by channel. */
   @Json
   @ResponseSchema
   public record AreaShares(
@@ -161,7 +161,7 @@ public final class SeatResponses {
       @ApiDoc("The owners of an area's places, with their quantities. Secret key only.")
           @Nullable List<Owner> owners) {}
 
-  /** How full an area is. */
+  /** An area's occupancy. */
   @Json
   @ResponseSchema
   public record AreaState(
@@ -170,7 +170,7 @@ public final class SeatResponses {
       @ApiDoc("The number of places.") int booked,
       @ApiDoc("The number of places.") int free) {}
 
-  /** How full a part of an area is; the channel is empty for the general part. */
+  /** An allotment's occupancy. */
   @Json
   @ResponseSchema
   public record AllotmentState(
@@ -179,7 +179,7 @@ public final class SeatResponses {
       @ApiDoc("The number of places.") int held,
       @ApiDoc("The number of places.") int booked) {}
 
-  /** Who has an object, or a part of an area. */
+  /** The owner of an object, or of a part of an area. */
   @Json
   @ResponseSchema
   public record Owner(
@@ -192,7 +192,7 @@ public final class SeatResponses {
           @Nullable String token,
       @ApiDoc("The area allotment that it comes from.") @Nullable String channel) {}
 
-  /** A page of owners; {@code next} goes on from here, null at the end. */
+  /** A page of owners. */
   @Json
   @ResponseSchema
   public record Owners(

@@ -55,10 +55,10 @@ public final class WithheldSeatEndpoints {
   }
 
   /**
-   * What some buyers may take of an event.
+   * The channels of an event that a buyer may use.
    *
-   * @param channels by their keys; the empty one for what belongs to none
-   * @param codeOpens whether the code that was shown opens a presale now; null when none was
+   * @param channels channel keys; the empty key stands for objects without a channel
+   * @param codeOpens whether the submitted code unlocks a presale now; null if none was sent
    */
   private record Reach(int event, Set<String> channels, @Nullable Boolean codeOpens) {}
 
@@ -106,8 +106,8 @@ public final class WithheldSeatEndpoints {
   }
 
   /**
-   * What a buyer may take. Before the doors open, and in a pause, what will be open to everybody
-   * counts as open, unless the buyer has a presale's code.
+   * Returns a buyer's access. Seats on general sale count as available even before the sale and
+   * during a pause, unless the buyer is in a presale.
    */
   private static @Nullable Reach reach(
       ShardView view, int number, PresaleCode code, List<String> named) {
@@ -127,7 +127,7 @@ public final class WithheldSeatEndpoints {
     Boolean codeOpens = code.isGiven() ? !channels.isEmpty() : null;
     if (channels.isEmpty() || sale.state() != SaleState.SCHEDULED) {
       channels.add(NO_CHANNEL);
-      // Invented names would each have the whole house looked through.
+      // Each unknown channel name would cause another scan of the venue.
       named.stream().filter(event::hasChannel).forEach(channels::add);
     }
     return new Reach(number, Set.copyOf(channels), codeOpens);
@@ -163,7 +163,7 @@ public final class WithheldSeatEndpoints {
     return ranges;
   }
 
-  /** An area is kept where none of its places are for these channels. */
+  /** An area is withheld if none of its places are in these channels. */
   private static boolean isKept(EventView event, int object, Set<String> channels) {
     return event.venue().areaOf(object) < 0
         ? !channels.contains(event.channel(object))

@@ -12,7 +12,7 @@ public final class EventCancellationBodies {
 
   private EventCancellationBodies() {}
 
-  /** What an organiser says when a show is called off. */
+  /** A request to cancel an event. */
   @Json
   @ApiDoc("Cancels the event. This cannot be undone.")
   public record CallOff(
@@ -24,14 +24,14 @@ public final class EventCancellationBodies {
           @Nullable Boolean returnMoney) {}
 
   /**
-   * A show that was called off, as it is kept.
+   * A stored event cancellation.
    *
-   * @param at when, ISO 8601 in UTC
+   * @param at ISO 8601 in UTC
    */
   @Json
   public record CalledOff(String at, String note, boolean returnMoney) {}
 
-  /** How far the orders of a show have come that was called off. */
+  /** The progress of cancelling and refunding an event's orders. */
   @Json
   @ResponseSchema
   public record CallOffProgress(

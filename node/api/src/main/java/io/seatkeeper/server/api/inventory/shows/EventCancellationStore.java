@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores which events are cancelled. */
 public final class EventCancellationStore {
 
-  /** A show is called off even when nobody can read what was said of it: its money is due then. */
+  /** An event with an unreadable record is still cancelled; its refunds are only listed as due. */
   private static final CalledOff UNREADABLE = new CalledOff("1970-01-01T00:00:00Z", "", false);
 
   /** Stays in memory, because a cancellation is enforced for as long as its event exists. */
@@ -43,13 +43,13 @@ public final class EventCancellationStore {
     this.documents = stores.of(KIND);
   }
 
-  /** What was said of a show when it was called off; null when it was not. */
+  /** Returns null if the event is not cancelled. */
   public @Nullable CalledOff of(String workspace, String event) {
     Kept<CalledOff> kept = documents.of(workspace, event);
     return kept.revision() == 0 ? null : kept.record();
   }
 
-  /** When an event was cancelled; {@link Long#MAX_VALUE} if it was not. */
+  /** Returns {@link Long#MAX_VALUE} if the event is not cancelled. */
   public long wallMillis(EventMetadata event) {
     CalledOff said = of(event.workspace(), event.key());
     return said == null ? Long.MAX_VALUE : Instant.parse(said.at()).toEpochMilli();
@@ -60,11 +60,7 @@ public final class EventCancellationStore {
     return documents.all();
   }
 
-  /**
-   * Calls a show off; the first word stands.
-   *
-   * @return what is kept of it
-   */
+  /** Cancels an event, and returns the stored record. The first cancellation wins. */
   public CalledOff callOff(String workspace, String event, CalledOff said)
       throws InterruptedException {
     try {
@@ -79,7 +75,7 @@ public final class EventCancellationStore {
     }
   }
 
-  /** How many shows were called off through this node. */
+  /** Returns the number of cancellations stored through this node. */
   long stores() {
     return documents.stores();
   }

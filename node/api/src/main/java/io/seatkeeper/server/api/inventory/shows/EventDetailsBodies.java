@@ -18,7 +18,7 @@ public final class EventDetailsBodies {
 
   private EventDetailsBodies() {}
 
-  /** What people read of a show besides its name. */
+  /** An event's public details, apart from its name. */
   @Json
   @ApiDoc("All fields are optional.")
   public record Show(
@@ -45,17 +45,14 @@ public final class EventDetailsBodies {
       @ApiDoc("Whether the event is listed on the home page (/).") @Nullable Boolean listed,
       @ApiDoc("When the sale ends automatically.") @FieldLimits(least = 1, most = TIME)
           @Nullable String saleEndsAt) {
-    /** Nothing is said. */
     public static final Show NONE =
         new Show(
             null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
-    /** The same with the venue's time zone. */
     Show in(String zone) {
       return at(startsAt, endsAt, doorsAt, zone, saleEndsAt);
     }
 
-    /** The same at other times. */
     Show at(
         @Nullable String starts,
         @Nullable String ends,
@@ -68,7 +65,7 @@ public final class EventDetailsBodies {
     }
   }
 
-  /** Where a show takes place. */
+  /** A venue's name and address. */
   @Json
   @ApiDoc
   public record Place(
@@ -79,7 +76,7 @@ public final class EventDetailsBodies {
       @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(most = 2)
           @Nullable String country) {}
 
-  /** What a house says of itself. */
+  /** An organiser's public profile. */
   @Json
   @ApiDoc("All fields are optional.")
   public record Profile(
@@ -90,7 +87,6 @@ public final class EventDetailsBodies {
           @Nullable String logo,
       @ApiDoc("The two-letter ISO 3166 country code.") @FieldLimits(most = 2)
           @Nullable String country) {
-    /** Nothing is said. */
     public static final Profile NONE = new Profile(null, null, null);
   }
 
@@ -119,7 +115,7 @@ public final class EventDetailsBodies {
           @FieldLimits(least = 1, most = CommonRequests.KEY)
           @Nullable String key) {}
 
-  /** Another evening of the same show. */
+  /** Another date of the same show. */
   @Json
   @ResponseSchema
   public record FurtherDate(
@@ -128,13 +124,13 @@ public final class EventDetailsBodies {
       @ApiDoc("The time zone for displaying the start time.") String timeZone,
       @ApiDoc("Whether it is sold out.") boolean soldOut) {}
 
-  /** The events that were made of dates. */
+  /** The events created for additional dates. */
   @Json
   @ResponseSchema
   public record Copied(
       @ApiDoc("The new events, in the order of the dates.") List<CopiedEvent> items) {}
 
-  /** An event that was made of a date. */
+  /** An event created for an additional date. */
   @Json
   @ResponseSchema
   public record CopiedEvent(

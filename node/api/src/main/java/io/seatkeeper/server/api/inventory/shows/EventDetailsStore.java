@@ -42,17 +42,15 @@ public final class EventDetailsStore {
     return documents;
   }
 
-  /** What is told of an event. */
   public Kept<Show> of(String workspace, String event) {
     return documents.of(workspace, event);
   }
 
-  /** What was told of an event that is deleted, by its number. */
   public Show ofDeleted(String workspace, int event) {
     return documents.ofDeleted(workspace, event);
   }
 
-  /** The same show at another time. */
+  /** Copies an event's details to a new key, shifting its times to a new start. */
   public void copyToDate(EventMetadata event, String newKey, Instant starts)
       throws InterruptedException {
     Show show = of(event.workspace(), event.key()).record();

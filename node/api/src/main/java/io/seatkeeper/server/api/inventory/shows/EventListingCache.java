@@ -127,7 +127,7 @@ public final class EventListingCache implements EventListingSource {
     return List.copyOf(shows);
   }
 
-  /** The other evenings of a show that buyers can find; may block. */
+  /** Returns the other listed dates of a show; may block. */
   public List<FurtherDate> otherDates(String event, String name) {
     List<FurtherDate> others = new ArrayList<>();
     for (PublicEventListing show : shows().toCompletableFuture().join()) {
@@ -152,9 +152,9 @@ public final class EventListingCache implements EventListingSource {
   }
 
   /**
-   * A show; null for a draft, of which nobody is told.
+   * Returns an event's listing; null for a draft.
    *
-   * @param real whether real tickets are sold here: then no trial is listed between them
+   * @param real whether a live workspace exists, in which case test events are unlisted
    */
   private @Nullable PublicEventListing read(String key, Kept<Show> told, boolean real) {
     EventMetadata event = events.find(WorkspaceScope.of(told.workspace()), key);
@@ -250,7 +250,7 @@ public final class EventListingCache implements EventListingSource {
     return counts.free() == 0 && counts.held() == 0;
   }
 
-  /** Nobody gets a ticket without its fees, so the law of many countries wants them in it. */
+  /** Includes mandatory fees, as the law of many countries requires. */
   private static long least(Prices prices) {
     long least = prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
     return prices.withFees(least);

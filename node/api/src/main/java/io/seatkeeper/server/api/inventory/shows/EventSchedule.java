@@ -103,7 +103,7 @@ public final class EventSchedule {
     }
   }
 
-  /** When an event is over; {@link Instant#MAX} if it has no date. */
+  /** Returns {@link Instant#MAX} if the event has no date. */
   public static Instant end(Show show) {
     if (show.endsAt() != null) {
       return Instant.parse(show.endsAt());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetTimeZone {
   private static final int HOUR_SECONDS = 3600;
 
-  /** Some whose clocks are not whole hours from UTC. */
+  /** Zones whose UTC offset is not a whole number of hours. */
   private static final List<String> BETWEEN_HOURS =
       List.of(
           "Asia/Kolkata",
@@ -33,9 +33,9 @@ public final class OffsetTimeZone {
   private OffsetTimeZone() {}
 
   /**
-   * A show with its zone, as far as anybody has told it.
+   * Fills in a missing time zone from the start time's offset, if possible.
    *
-   * @param scheduled the zone in which its sale was announced; empty for none
+   * @param scheduled the zone of the sale schedule; empty for none
    */
   public static Show told(Show show, String scheduled) {
     if (show.timeZone() != null || show.startsAt() == null) {
@@ -65,7 +65,7 @@ public final class OffsetTimeZone {
         && ZoneId.of(zone).getRules().getOffset(time.toInstant()).equals(time.getOffset());
   }
 
-  /** These names count the other way round. */
+  /** Etc/GMT names have the opposite sign. */
   private static @Nullable String ofHours(int hours) {
     String name = "Etc/GMT" + (hours > 0 ? "-" : "+") + Math.abs(hours);
     try {

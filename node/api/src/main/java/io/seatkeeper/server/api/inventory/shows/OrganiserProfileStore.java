@@ -100,9 +100,9 @@ public final class OrganiserProfileStore {
   }
 
   /**
-   * Refuses what is no country.
+   * Rejects an invalid country code.
    *
-   * @param place where it stands in the request
+   * @param place its JSON pointer
    */
   public static void checkCountry(@Nullable String country, String place) {
     if (country != null

@@ -24,12 +24,12 @@ record PictureSize(int width, int height) {
     return String.format(Locale.ROOT, "%,d × %,d", width, height);
   }
 
-  /** Null where a PNG does not say it. */
+  /** Returns null if the header is truncated. */
   static @Nullable PictureSize ofPng(byte[] bytes) {
     return bytes.length < 24 ? null : new PictureSize(big(bytes).getInt(16), big(bytes).getInt(20));
   }
 
-  /** Null where a JPEG does not say it: it stands in the first frame's head. */
+  /** Reads the first frame header; null if there is none. */
   static @Nullable PictureSize ofJpeg(byte[] bytes) {
     int at = 2;
     while (at + 9 <= bytes.length) {
@@ -49,7 +49,7 @@ record PictureSize(int width, int height) {
     return null;
   }
 
-  /** Null where a WebP does not say it. */
+  /** Returns null if the header is truncated. */
   static @Nullable PictureSize ofWebp(byte[] bytes) {
     if (bytes.length < 30) {
       return null;
@@ -70,12 +70,12 @@ record PictureSize(int width, int height) {
     return ByteBuffer.wrap(bytes);
   }
 
-  /** Whether a picture's frame begins; three markers of the same range tell of other things. */
+  /** Whether a marker starts a frame. Three markers in that range mean something else. */
   private static boolean isFrame(int marker) {
     return marker >= 0xC0 && marker <= 0xCF && marker != 0xC4 && marker != 0xC8 && marker != 0xCC;
   }
 
-  /** Whether no length follows. */
+  /** Whether a marker has no length field. */
   private static boolean isAlone(int marker) {
     return marker == 0x01 || (marker >= 0xD0 && marker <= 0xD8);
   }

@@ -64,7 +64,7 @@ public final class PictureStore {
     this.time = time;
   }
 
-  /** What a picture's bytes say that they are. */
+  /** An image format, detected by its magic bytes. */
   private enum Kind {
     JPEG,
     PNG,
@@ -100,9 +100,9 @@ public final class PictureStore {
   }
 
   /**
-   * Keeps a picture, and gives it its name.
+   * Stores a picture, and returns its name.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is none
+   * @throws io.seatkeeper.server.problem.ProblemException if it is unsupported or too large
    */
   String store(String workspace, byte[] bytes) throws InterruptedException {
     Kind kind = Kind.of(bytes);
@@ -138,7 +138,6 @@ public final class PictureStore {
     return picture;
   }
 
-  /** Whether a workspace has a picture. */
   public boolean has(String workspace, String picture) {
     return NAME.matcher(picture).matches()
         && catalogue.read(view -> names(view, workspace, picture).contains(picture));
@@ -154,7 +153,7 @@ public final class PictureStore {
         .collect(Collectors.toSet());
   }
 
-  /** A picture's bytes, whoever has it; null when nobody does. */
+  /** Returns a picture from any workspace; null if none has it. */
   @Nullable Bytes bytes(String picture) {
     StoredDocument found =
         NAME.matcher(picture).matches()
@@ -173,7 +172,6 @@ public final class PictureStore {
     return found == null ? null : found.bytes();
   }
 
-  /** The type of a picture by its name. */
   static String typeOf(String picture) {
     return "image/" + picture.substring(picture.indexOf('.') + 1);
   }

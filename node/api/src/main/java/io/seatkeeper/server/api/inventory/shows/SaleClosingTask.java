@@ -52,8 +52,8 @@ public final class SaleClosingTask {
   }
 
   /**
-   * Ends what is due by the log's time. An idle log's time stands still: where only this node's
-   * clock says that something is due, the log is asked for the time that the voters agree on.
+   * Returns commands for the sales that are due by the log's time. An idle log's time stands still,
+   * so if a sale is due only by the local clock, a tick advances it to the voters' agreed time.
    */
   private List<Command> due(ShardView view, Map<DocumentKey, Instant> saleEnds) {
     Instant logged = Instant.ofEpochMilli(view.wallMillis());

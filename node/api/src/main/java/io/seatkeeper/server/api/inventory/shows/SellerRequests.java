@@ -27,7 +27,7 @@ public final class SellerRequests {
 
   private SellerRequests() {}
 
-  /** From whom buyers buy. */
+  /** The seller's legal details. */
   @Json
   @ApiDoc("The seller's details, shown to buyers before they pay. All fields are optional.")
   public record Seller(
@@ -51,7 +51,6 @@ public final class SellerRequests {
       @ApiDoc("An email address or phone number for buyers' questions.")
           @FieldLimits(most = EventDetailsBodies.LINE)
           @Nullable String contact) {
-    /** Nothing is said. */
     public static final Seller NONE = new Seller(null, null, null, null, null, null, null, null);
   }
 }

@@ -19,9 +19,9 @@ public record ShowTimeParser(
     ZoneId zone) {
 
   /**
-   * The times of a show.
+   * Parses an event's times.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when one is none, or they are in no order
+   * @throws io.seatkeeper.server.problem.ProblemException if they are invalid or out of order
    */
   public static ShowTimeParser of(EventDetailsBodies.Show show) {
     ShowTimeParser parser =
@@ -47,15 +47,12 @@ public record ShowTimeParser(
     return time == null ? null : Instant.ofEpochMilli(SaleScheduleBuilder.millis(time, place));
   }
 
-  /**
-   * The same show on another date: what is told of a date moves with it, by the clocks of its
-   * venue.
-   */
+  /** Shifts all times to a new start, keeping their distances in the venue's local time. */
   public EventDetailsBodies.Show moved(EventDetailsBodies.Show show, Instant to) {
     return show.at(to.toString(), at(ends, to), at(doors, to), show.timeZone(), at(saleEnds, to));
   }
 
-  /** When something is for another date that is told of this one; the same where this has none. */
+  /** Shifts a time to a new start; unchanged if this event has no start. */
   public @Nullable String moved(@Nullable String time, Instant to) {
     String moved = time == null ? null : at(Instant.parse(time), to);
     return moved == null ? time : moved;

@@ -126,7 +126,6 @@ final class UnusedPictureTask {
     }
   }
 
-  /** The pictures that a workspace's documents name. */
   private Set<String> used(String workspace) {
     Set<String> used =
         new HashSet<>(

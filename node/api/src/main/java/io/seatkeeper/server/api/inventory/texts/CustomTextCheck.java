@@ -37,16 +37,11 @@ final class CustomTextCheck {
     }
   }
 
-  /** The same the other way round. */
   static Wording wording(Map<String, String> forms) {
     return new Wording(forms.get(TranslationFiles.ONLY), forms.get(ONE), forms.get(OTHER));
   }
 
-  /**
-   * Refuses a wording that has other forms than ours, or other places to fill in.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when it does
-   */
+  /** Rejects a text with other plural forms than the original, or unknown placeholders. */
   static void check(Wording own, Map<String, String> original) {
     Map<String, String> forms = forms(own);
     if (!forms.keySet().equals(original.keySet())) {

@@ -51,14 +51,14 @@ public final class CustomTextStore {
     this.documents = documents;
   }
 
-  /** What the pages say, with what organisers changed in it. */
+  /** Returns the page texts with the organisers' overrides. */
   public PageTexts pages() {
     return pages;
   }
 
-  /** Tells the pages what has changed since the last time. */
+  /** Applies changed overrides to the page texts. */
   public synchronized void refresh() {
-    // All pages say the same: once there are real buyers, a trial has no say in it.
+    // All pages share their texts, so test workspaces are ignored once a live one exists.
     List<String> real =
         catalogue.read(ShardView::workspaces).stream()
             .filter(workspace -> workspace.mode() == Mode.LIVE)
@@ -93,9 +93,9 @@ public final class CustomTextStore {
   }
 
   /**
-   * Keeps an organiser's own wording of a text, or goes back to ours.
+   * Overrides a text.
    *
-   * @param wording null for ours
+   * @param wording null to restore the original
    */
   void word(String workspace, String language, String name, @Nullable Wording wording)
       throws InterruptedException {

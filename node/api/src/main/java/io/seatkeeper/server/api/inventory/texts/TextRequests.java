@@ -13,7 +13,7 @@ public final class TextRequests {
 
   private TextRequests() {}
 
-  /** How something is said. */
+  /** A text, or its plural forms. */
   @Json
   @ApiDoc("Either `text`, or `one` and `other` if the text has singular and plural forms.")
   public record Wording(
@@ -22,7 +22,7 @@ public final class TextRequests {
       @ApiDoc("The form for any other number.") @FieldLimits(least = 1, most = LONGEST)
           @Nullable String other) {}
 
-  /** A text of the pages, and what the organiser says instead. */
+  /** A page text with the organiser's override. */
   @Json
   @ResponseSchema
   public record PageText(
@@ -35,11 +35,11 @@ public final class TextRequests {
       @ApiDoc("The two-letter language code.") String language,
       @ApiDoc("All texts, sorted by name.") List<PageText> items) {}
 
-  /** An organiser's own texts in one language, as they are kept. */
+  /** The stored overrides of one language. */
   @Json
   public record OwnTexts(List<OwnText> texts) {}
 
-  /** One of them. */
+  /** A stored override. */
   @Json
   public record OwnText(String name, Wording wording) {}
 }

@@ -29,7 +29,7 @@ public final class QueueBodies {
 
   private QueueBodies() {}
 
-  /** The line. */
+  /** A queue's public status. */
   @Json
   @ResponseSchema
   record Line(
@@ -81,10 +81,10 @@ public final class QueueBodies {
           @Nullable List<String> registration) {}
 
   /**
-   * What is kept of an event beside its sale.
+   * The event's data from the catalogue.
    *
-   * @param hidden the ticket types that not everybody may see
-   * @param calledOff null while the show takes place
+   * @param hidden the ticket types that need a promo code
+   * @param calledOff the cancellation message; null if the event is not cancelled
    */
   record Beside(List<String> hidden, QueueSupplementalSettings notes, @Nullable String calledOff) {}
 
@@ -92,7 +92,6 @@ public final class QueueBodies {
   @Json
   record PuzzleToSolve(String value, int bits, int answers) {}
 
-  /** A draw. */
   @Json
   record Draw(
       @ApiDoc("How many people were in the draw.") long people,
@@ -112,9 +111,9 @@ public final class QueueBodies {
           @Nullable Long priceWithFees) {}
 
   /**
-   * The line of an event as it stands.
+   * Returns a queue's current status.
    *
-   * @param pace says how fast it moves, now that so many are called; null while that is not known
+   * @param pace estimates the admission rate from the number called so far; yields null if unknown
    */
   static Line of(
       EventView event,
@@ -173,10 +172,6 @@ public final class QueueBodies {
         notes.ways().isEmpty() ? null : notes.ways());
   }
 
-  /**
-   * Where the line stands: {@code soon}, {@code open} to who joins, {@code drawing}, {@code drawn}
-   * until the doors open, {@code moving}, {@code paused}, {@code sold-out} or {@code over}.
-   */
   private static String state(EventView event, WaitingRoomView room, long nowMillis, long free) {
     SaleState sale = event.sale().state();
     if (sale == SaleState.CLOSED) {
@@ -226,7 +221,7 @@ public final class QueueBodies {
         draw.firstBatch() < room.batches() ? room.peopleBefore(draw.firstBatch()) : room.people());
   }
 
-  /** What is left for everybody in each category; costs a look at each place. */
+  /** Counts the generally available places by category. Scans every object. */
   private static List<Left> left(EventView event, Prices prices) {
     List<Category> categories = event.venue().categories();
     if (categories.size() > MAX_RANGES) {

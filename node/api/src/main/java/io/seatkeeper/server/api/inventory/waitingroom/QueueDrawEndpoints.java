@@ -58,7 +58,7 @@ public final class QueueDrawEndpoints {
             .handle(this::entries));
   }
 
-  /** The first draw of a line, and what all its draws share. */
+  /** A queue's first draw, and the parameters of all its draws. */
   @io.avaje.jsonb.Json
   @ResponseSchema
   record Draw(
@@ -83,7 +83,7 @@ public final class QueueDrawEndpoints {
       @ApiDoc("Additional draws for those who joined after the sale was postponed.")
           List<LaterDraw> later) {}
 
-  /** What a beacon has added to a draw. */
+  /** A beacon's contribution to a draw. */
   @io.avaje.jsonb.Json
   record Mixed(
       @ApiDoc("The beacon that was configured when the draw closed.") DrandBeacon beacon,
@@ -154,7 +154,7 @@ public final class QueueDrawEndpoints {
     return bytes.length() == 0 ? null : Base64Url.of(bytes);
   }
 
-  /** People who joined together: the root of their slips' tree. */
+  /** Visitors who joined together, with the Merkle root of their queue entries. */
   @io.avaje.jsonb.Json
   record Batch(String root, int people) {
     static Batch of(JoinBatch batch) {
@@ -191,7 +191,7 @@ public final class QueueDrawEndpoints {
         new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
   }
 
-  /** Somebody who was let in; a guest has nothing but the number. */
+  /** An admitted visitor. A guest has no queue entry or proof. */
   @io.avaje.jsonb.Json
   record Entry(
       @Nullable String slip,
@@ -211,7 +211,7 @@ public final class QueueDrawEndpoints {
     }
   }
 
-  /** Who was let in, in that order; {@code next} as for batches. */
+  /** A page of visitors in order of admission. */
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "LineEntries")
   record Entries(List<Entry> items, @ApiDoc(NEXT) @Nullable Long next) {}
@@ -224,7 +224,7 @@ public final class QueueDrawEndpoints {
     return answer(new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
   }
 
-  /** What somebody asked for of a list that only grows. */
+  /** A requested range of an append-only list. */
   private record Window(long after, long limit) {
     static Window asked(Exchange exchange, long most) {
       return new Window(
@@ -242,7 +242,7 @@ public final class QueueDrawEndpoints {
     }
   }
 
-  /** Some of a list, and where it goes on; null where it ends. */
+  /** A page, with the next offset or null at the end. */
   private record Part<T>(List<T> items, @Nullable Long next) {}
 
   private static ApiResponse answer(Record document) {

@@ -73,7 +73,7 @@ public final class QueueEndpoints {
             .handleOnLoop(this::enter));
   }
 
-  /** Somebody who was let in. */
+  /** An admission to the sale. */
   @io.avaje.jsonb.Json
   @ResponseSchema
   record LetIn(
@@ -124,7 +124,7 @@ public final class QueueEndpoints {
         });
   }
 
-  /** Who comes in once more gets the token again that was let in first. */
+  /** A visitor who enters again gets the token of the first admission. */
   private ApiResponse entered(Exchange exchange, HoldToken token, String buyer, Reply reply) {
     Entered entered = (Entered) reply.outcome();
     long left = Math.max(1, entered.deadlineLogMillis() - reply.logMillis());

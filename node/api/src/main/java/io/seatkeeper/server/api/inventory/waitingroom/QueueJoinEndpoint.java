@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** The route that joins an event's queue. */
 public final class QueueJoinEndpoint {
 
-  /** Nobody new is drawn in the last moments, so that nobody can choose the last slip. */
+  /** No new entries are accepted just before the draw closes, so nobody can choose the last one. */
   private static final long QUIET_MILLIS = 15_000;
 
   private static final int QUIET_PART = 8;
@@ -64,7 +64,7 @@ public final class QueueJoinEndpoint {
         .handleOnLoop(this::join);
   }
 
-  /** A place in line. */
+  /** A queue position. */
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "PlaceInLine")
   record Joined(
@@ -160,7 +160,7 @@ public final class QueueJoinEndpoint {
                 place.receipt())));
   }
 
-  /** The slip of somebody whom no shop vouches for, and who has worked for it. */
+  /** Returns an anonymous visitor's queue entry after verifying its proof of work. */
   private byte[] solved(
       Exchange exchange, QueueStatusCache.Notice notice, QueueRequests.Join body) {
     EventMetadata event = notice.event();
@@ -209,7 +209,7 @@ public final class QueueJoinEndpoint {
         .thrown();
   }
 
-  /** The secret of a signed buyer: always the same, so that a buyer has one place. */
+  /** Deterministic, so that a signed buyer has only one queue position. */
   private static byte[] secretOf(
       Exchange exchange, EventMetadata event, String buyer, @Nullable String signature) {
     Credential credential = exchange.credentialAt(event.workspace());

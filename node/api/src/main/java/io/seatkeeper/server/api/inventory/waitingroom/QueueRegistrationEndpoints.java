@@ -50,7 +50,7 @@ public final class QueueRegistrationEndpoints {
       Pattern.compile("[^\\s@,;<>()\"\\\\]+@[^\\s@,;<>()]+\\.[^\\s@,;<>()]+");
   private static final Pattern PHONE = Pattern.compile("\\+[1-9][0-9]{6,14}");
 
-  /** So many links and wrong codes in a minute: many phones share one address of their network. */
+  /** Links and invalid codes per IP address and minute. Many phones share one address. */
   static final int MAX_TRIES = 60;
 
   private final EventDirectory events;
@@ -104,7 +104,7 @@ public final class QueueRegistrationEndpoints {
             .handle(this::register));
   }
 
-  /** How people register. */
+  /** The enabled registration methods. */
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "RegistrationState")
   record Ways(
@@ -160,9 +160,9 @@ public final class QueueRegistrationEndpoints {
   }
 
   /**
-   * An address to which the node may send.
+   * Validates a URL against the policy for outgoing requests.
    *
-   * @param trusted one that is not looked up now
+   * @param trusted a URL that is accepted without resolving it
    */
   static String reachable(
       String url, String trusted, WebhookUrlPolicy webhookUrlPolicy, String at) {
@@ -214,7 +214,7 @@ public final class QueueRegistrationEndpoints {
     return metadata;
   }
 
-  /** What somebody gets who has registered. */
+  /** The result of a registration. */
   @io.avaje.jsonb.Json
   @ResponseSchema
   record Registered(
@@ -312,12 +312,12 @@ public final class QueueRegistrationEndpoints {
         return registrations.ofMail(mail);
       }
     } catch (IllegalArgumentException _) {
-      // A domain that cannot be one is told like any other text that is no address.
+      // An invalid domain is reported like any other invalid address.
     }
     throw RegistrationLinkSender.noAddress();
   }
 
-  /** As E.164 has it: +49 (0)170 123-456 and 0049 170 123456 are one phone. */
+  /** Normalises to E.164: +49 (0)170 123-456 and 0049 170 123456 are the same number. */
   private static String phone(String typed) {
     String phone =
         NormalizedText.fold(typed)

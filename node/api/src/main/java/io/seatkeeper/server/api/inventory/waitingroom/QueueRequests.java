@@ -25,7 +25,6 @@ public final class QueueRequests {
 
   private QueueRequests() {}
 
-  /** The bytes of a field in base64url. */
   public static byte[] bytes(String text, String at) {
     try {
       return Base64.getUrlDecoder().decode(text.getBytes(UTF_8));
@@ -35,7 +34,7 @@ public final class QueueRequests {
     }
   }
 
-  /** How a waiting room is to work. */
+  /** A waiting room's settings. */
   @Json
   @ApiDoc("Omitted fields take their defaults.")
   public record WaitingRoom(
@@ -57,7 +56,7 @@ public final class QueueRequests {
       @ApiDoc("A public randomness beacon that is mixed into the seed; none by default.")
           @Nullable BeaconWish beacon) {}
 
-  /** A beacon. */
+  /** A randomness beacon's settings. */
   @Json
   @ApiDoc(
       "A drand network with the scheme bls-unchained-g1-rfc9380. Omitted fields default to those of"
@@ -72,26 +71,26 @@ public final class QueueRequests {
       @ApiDoc("The interval between rounds.") @FieldLimits(least = 1, most = 60)
           @Nullable Integer periodSeconds) {}
 
-  /** A word to all who wait. */
+  /** A message to everyone in the queue. */
   @Json
   @ApiDoc
   public record LineMessage(
       @ApiDoc("Plain text; empty for none.") @FieldLimits(most = 500) String text) {}
 
-  /** More time for all inside. */
+  /** Extra time for all admitted visitors. */
   @Json
   @ApiDoc
   public record MoreTime(
       @ApiDoc("The time to add.") @FieldLimits(least = 1000, most = 86_400_000) long millis) {}
 
-  /** Lets more people in. */
+  /** A request to admit more visitors. */
   @Json
   @ApiDoc
   public record MorePeople(
       @ApiDoc("The number of people to admit.") @FieldLimits(least = 1, most = 100_000)
           int people) {}
 
-  /** How people register. */
+  /** The registration methods to enable. */
   @Json
   @ApiDoc(
       "If any method is enabled, only registered and signed buyers can join; otherwise anyone can."
@@ -105,13 +104,13 @@ public final class QueueRequests {
           @Nullable String smsUrl,
       @ApiDoc("Registration with a code that you distribute.") @Nullable Boolean code) {}
 
-  /** More codes for a line. */
+  /** A request for more registration codes. */
   @Json
   @ApiDoc
   public record NewLineCodes(
       @ApiDoc("The number of codes.") @FieldLimits(least = 1, most = 100_000) int count) {}
 
-  /** Registers for a line. */
+  /** A registration for a queue. */
   @Json
   @ApiDoc("One of mail, phone and code.")
   public record Registering(
@@ -131,7 +130,7 @@ public final class QueueRequests {
           @FieldLimits(most = 1000)
           @Nullable String shop) {}
 
-  /** How people are to be let in. */
+  /** The admission policy. */
   @Json
   @ApiDoc
   public record Door(
@@ -142,7 +141,7 @@ public final class QueueRequests {
           @FieldLimits(least = 1, most = 1_000_000)
           @Nullable Integer perMinute) {}
 
-  /** Joins a line. */
+  /** A request to join a queue. */
   @Json
   @ApiDoc("A slip with its proof of work, a buyer signed by your shop, or a registration.")
   public record Join(
@@ -162,7 +161,7 @@ public final class QueueRequests {
       @ApiDoc("The secret of a registered buyer.") @FieldLimits(least = SECRET, most = SECRET)
           @Nullable String registration) {}
 
-  /** Comes in. */
+  /** A request for admission from the queue. */
   @Json
   @ApiDoc("The queue entry as returned on joining, with the secret behind its slip.")
   public record Entry(
@@ -177,7 +176,7 @@ public final class QueueRequests {
           @FieldLimits(least = BuyerSignatures.CHARACTERS, most = BuyerSignatures.CHARACTERS)
           @Nullable String buyerSignature) {}
 
-  /** Lets a guest in. */
+  /** A request to admit a guest. */
   @Json
   @ApiDoc
   public record Guest(@ApiDoc(BUYER) @FieldLimits(least = 1, most = 64) @Nullable String buyer) {}

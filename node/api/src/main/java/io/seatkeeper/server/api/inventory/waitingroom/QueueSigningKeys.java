@@ -47,12 +47,12 @@ final class QueueSigningKeys {
     return new QueueRegistrationSecrets(of(metadata).tokens(), metadata.key());
   }
 
-  /** Signs what goes to the organiser's sender of text messages. */
+  /** Returns the secret that signs requests to the organiser's SMS service. */
   WebhookSecret ofTexts(EventMetadata metadata) {
     return new WebhookSecret(of(metadata).tokens().derive("line texts"));
   }
 
-  /** Signs for a batch that the log has taken. */
+  /** Signs the receipt for a committed batch. */
   PlaceInLine.Receipt sign(String key, SlipsLogged logged, JoinBatch batch) {
     EventMetadata metadata = events.find(WorkspaceScope.any(), key);
     Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.plan().puzzle());

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueStatusCache {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** While somebody makes it anew, others get what is there, unless it is older. */
+  /** The maximum age of a status that is served while it is being refreshed. */
   private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final int MAX_KEPT = 1000;
@@ -52,13 +52,12 @@ public final class QueueStatusCache {
     this.keys = keys;
   }
 
-  /** An event's place on the board. */
   private final class Slot {
     private final QueueSpeedEstimator estimator = new QueueSpeedEstimator();
     private volatile @Nullable Notice notice;
     private @Nullable CompletableFuture<Notice> making;
 
-    /** Has the notice made anew, unless somebody does so already. */
+    /** Starts a refresh, or returns the one in progress. */
     synchronized CompletableFuture<Notice> make(Supplier<Notice> maker) {
       CompletableFuture<Notice> underWay = making;
       if (underWay == null) {
@@ -69,7 +68,6 @@ public final class QueueStatusCache {
       return underWay;
     }
 
-    /** How fast the line moves, now that so many are called. */
     QueueSpeedEstimator.@Nullable Range pace(long called) {
       return estimator.tell(TimeUnit.NANOSECONDS.toMillis(time.nanos()), called);
     }
@@ -81,15 +79,14 @@ public final class QueueStatusCache {
   }
 
   /**
-   * What is known of a line.
+   * A queue's cached status.
    *
-   * @param answer the public document
-   * @param plan how the waiting room works
-   * @param drawAtWallMillis when its draw closes; {@link Long#MAX_VALUE} when it is closed, or no
-   *     time closes it
-   * @param insideMillis how long who is let in may hold places
+   * @param answer the public response
+   * @param drawAtWallMillis the draw's closing time; {@link Long#MAX_VALUE} if it is closed or
+   *     unscheduled
+   * @param insideMillis the time for which an admitted visitor may hold places
    * @param over whether the sale is closed for good
-   * @param mustRegister whether only those join whom somebody vouches for
+   * @param mustRegister whether only registered or signed buyers may join
    */
   record Notice(
       EventMetadata event,
@@ -102,7 +99,7 @@ public final class QueueStatusCache {
       QueueRegistrationSecrets registrations,
       long madeNanos) {}
 
-  /** Goes on with what is known of an event's line, at once or in a moment. Call on the loop. */
+  /** Passes a queue's status to a callback, at once or after a refresh. Call on the event loop. */
   void with(Exchange exchange, String key, Consumer<Notice> then) {
     if (slots.size() > MAX_KEPT) {
       slots.clear();
@@ -143,7 +140,7 @@ public final class QueueStatusCache {
     }
   }
 
-  /** What was copied from the state. */
+  /** The values read under the shard's lock. */
   private record Seen(
       QueueBodies.Line line,
       WaitingRoomSettings plan,

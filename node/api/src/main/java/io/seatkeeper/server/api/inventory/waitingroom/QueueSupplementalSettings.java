@@ -20,7 +20,7 @@ record QueueSupplementalSettings(
   static final QueueSupplementalSettings NONE =
       new QueueSupplementalSettings("", false, "", false, 0);
 
-  /** How people register; empty where they need not. */
+  /** Returns the enabled methods; empty if no registration is needed. */
   List<String> ways() {
     return Stream.of(byMail ? "mail" : "", smsUrl.isEmpty() ? "" : "phone", byCode ? "code" : "")
         .filter(way -> !way.isEmpty())

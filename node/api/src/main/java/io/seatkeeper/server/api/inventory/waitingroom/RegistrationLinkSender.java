@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrationLinkSender implements AutoCloseable {
 
-  /** Less than a browser waits for the answer. */
+  /** Shorter than the browser's request timeout. */
   private static final Duration PATIENCE = Duration.ofSeconds(12);
 
   /** Nobody can flood somebody else's inbox or phone. */
@@ -87,10 +87,10 @@ final class RegistrationLinkSender implements AutoCloseable {
   }
 
   /**
-   * What a link leads to.
+   * The target of a registration link.
    *
-   * @param origin where buyers open the pages
-   * @param shop where they go on to; empty for the node's own page
+   * @param origin the origin of the buyers' pages
+   * @param shop the page that follows the queue; empty for the built-in one
    */
   record Link(EventMetadata event, String origin, String shop, String language) {
 
@@ -110,7 +110,7 @@ final class RegistrationLinkSender implements AutoCloseable {
     }
   }
 
-  /** Where buyers open the pages. Never what a request says: that would send links anywhere. */
+  /** Returns the configured origin. One taken from the request could point links anywhere. */
   String requirePages() {
     if (activeMailServer.pages().isEmpty()) {
       throw Problem.of(
@@ -122,7 +122,7 @@ final class RegistrationLinkSender implements AutoCloseable {
     return activeMailServer.pages();
   }
 
-  /** Refuses what needs a mail server, where there is none. */
+  /** Rejects the request if the workspace cannot send email. */
   MailSettings requireMail(String workspace) {
     if (!activeMailServer.serves(workspace)) {
       throw Problem.of(
@@ -242,7 +242,7 @@ final class RegistrationLinkSender implements AutoCloseable {
         "/mail", "Email cannot be delivered to this address. Check the spelling.");
   }
 
-  /** Who has got the link lately is answered like everybody else, and gets nothing. */
+  /** A recent recipient gets the usual response, but no second link. */
   private Result sendHere(Link link, String to, byte[] secret, String url)
       throws InterruptedException {
     String person = Base64Url.of(secret);

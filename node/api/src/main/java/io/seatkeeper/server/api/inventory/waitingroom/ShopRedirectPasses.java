@@ -11,14 +11,13 @@ import java.time.Duration;
 
 /** Issues the keys and passes that lead buyers from the built-in pages to a shop. */
 public final class ShopRedirectPasses implements ShopRedirectKeys {
-  /** As long as people are inside where nobody says otherwise. */
+  /** The default time that an admitted visitor has. */
   private static final Duration LASTS = Duration.ofMinutes(10);
 
   private final TimeSource time;
   private final EventDirectory events;
   private final ApiKeyCache keys;
 
-  /** Passes for events of these workspaces. */
   public ShopRedirectPasses(EventDirectory events, ApiKeyCache keys, TimeSource time) {
     this.time = time;
     this.events = events;

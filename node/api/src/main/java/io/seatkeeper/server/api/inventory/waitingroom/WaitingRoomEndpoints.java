@@ -51,7 +51,7 @@ public final class WaitingRoomEndpoints {
   private static final long DRAW_BEFORE_MILLIS = 120_000;
   private static final long INSIDE_MILLIS = 600_000;
 
-  /** With eight answers a phone needs a part of a second. */
+  /** A phone finds the eight solutions in less than a second. */
   private static final int PUZZLE_BITS = 13;
 
   private final TimeSource time;
@@ -246,10 +246,10 @@ public final class WaitingRoomEndpoints {
   }
 
   /**
-   * What of a waiting room the next command needs.
+   * The waiting room's state before a command.
    *
    * @param isEmpty whether nobody has joined it
-   * @param maxHoldMillis how long anybody may hold places of the event
+   * @param maxHoldMillis the event's maximum hold time
    */
   private record Standing(WaitingRoomSettings plan, boolean isEmpty, long maxHoldMillis) {
     static final Standing NONE = new Standing(WaitingRoomSettings.NONE, true, 1);
@@ -269,7 +269,7 @@ public final class WaitingRoomEndpoints {
     }
   }
 
-  /** The puzzle stays, and while people are in line so does the way to the seed. */
+  /** Keeps the puzzle and, while the queue is not empty, the length of the seed chain. */
   private WaitingRoomSettings plan(QueueRequests.WaitingRoom body, String beacon, Standing before) {
     long draw = or(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
     boolean isNew = before.plan().puzzle().length() == 0;

@@ -13,7 +13,7 @@ final class WaitingRoomLookup {
   private WaitingRoomLookup() {}
 
   /**
-   * What is found in an event's waiting room; may block.
+   * Reads a value from an event's waiting room; may block.
    *
    * @throws ProblemException when it has none
    */

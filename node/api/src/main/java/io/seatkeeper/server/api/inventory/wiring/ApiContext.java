@@ -30,13 +30,8 @@ import java.time.Duration;
 /**
  * Dependencies shared by all API features.
  *
- * @param personalData what is kept about buyers
- * @param setups hears how charts and events come to be
- * @param payments who takes buyers' money, and how
- * @param mail how buyers get mail
- * @param proxies whose word is taken for the address behind them
  * @param origins the shops' sites
- * @param signedBuyers whether live workspaces sell to those only whom their shops have signed
+ * @param signedBuyers whether live workspaces sell only to buyers signed by their shops
  */
 public record ApiContext(
     ShardRouter shards,
@@ -62,7 +57,6 @@ public record ApiContext(
     WorkerPool workers,
     Scheduler scheduler) {
 
-  /** Creates the context for a node's shards. */
   public static ApiContext over(
       Node node,
       Path dataDirectory,
@@ -111,7 +105,6 @@ public record ApiContext(
         scheduler);
   }
 
-  /** The node's time source. */
   public TimeSource time() {
     return scheduler.time();
   }

@@ -27,12 +27,12 @@ public abstract class ApiFeature implements AutoCloseable {
     routes.addAll(more);
   }
 
-  /** Those who watch an event are told of it, besides its map. */
+  /** Adds a message to events' live feeds. */
   protected final void announce(LiveAnnouncement announcement) {
     announcements.add(announcement);
   }
 
-  /** Does something again and again, from when all parts are there. */
+  /** Registers a periodic task, which starts once all features exist. */
   protected final void schedule(Function<Scheduler, ScheduledTask> work) {
     starts.add(scheduler -> onClose(work.apply(scheduler)::close));
   }
@@ -41,7 +41,7 @@ public abstract class ApiFeature implements AutoCloseable {
     starts.add(start);
   }
 
-  /** Closes something at the end; what was named last is closed first. */
+  /** Registers a clean-up action. They run in reverse order. */
   protected final void onClose(Runnable end) {
     ends.add(end);
   }
@@ -54,7 +54,7 @@ public abstract class ApiFeature implements AutoCloseable {
     return List.copyOf(announcements);
   }
 
-  /** Begins what it does again and again. */
+  /** Starts the feature's background tasks. */
   public final void start(Scheduler scheduler) {
     starts.forEach(start -> start.accept(scheduler));
   }

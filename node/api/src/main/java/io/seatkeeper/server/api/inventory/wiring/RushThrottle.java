@@ -17,7 +17,7 @@ public final class RushThrottle implements AutoCloseable {
     subscription = shards.subscribe(_ -> (_, _, _, changes) -> budget.count(changes.size()));
     reports = budget.share("report");
     metrics.gauge(
-        "reports.waiting", "Reports and exports that wait during a rush", reports::waiting);
+        "reports.waiting", "Reports and exports queued during peak load", reports::waiting);
   }
 
   public Route around(Route route) {
