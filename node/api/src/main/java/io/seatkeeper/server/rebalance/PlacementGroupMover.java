@@ -63,10 +63,10 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
       PlacementGroupMoveStep.Listener steps,
       long everyMillis,
       TimeSource time) {
-    this.time = time;
     this.shards = shards;
     this.steps = steps;
     this.everyMillis = everyMillis;
+    this.time = time;
   }
 
   public void start(Scheduler scheduler) {

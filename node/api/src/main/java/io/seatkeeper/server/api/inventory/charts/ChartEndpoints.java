@@ -78,12 +78,12 @@ public final class ChartEndpoints {
       SetupListener setups,
       ImportLimiter importLimiter,
       ChartDetailsStore details) {
-    this.details = details;
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
     this.setups = setups;
     this.importLimiter = importLimiter;
+    this.details = details;
   }
 
   public List<Route> routes() {

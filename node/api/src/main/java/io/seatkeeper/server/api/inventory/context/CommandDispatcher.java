@@ -57,8 +57,8 @@ public final class CommandDispatcher {
   }
 
   public CommandDispatcher(EventDirectory events, MetricRegistry metricRegistry, TimeSource time) {
-    this.time = time;
     this.events = events;
+    this.time = time;
     this.metrics = new CommandMetrics(metricRegistry, time);
   }
 

@@ -52,11 +52,11 @@ public final class DocumentEndpoint<T extends Record> {
       Check<T> check,
       View<T> view,
       TimeSource time) {
-    this.time = time;
     this.events = events;
     this.folder = folder;
     this.check = check;
     this.view = view;
+    this.time = time;
   }
 
   /** Declares a GET for {@code readers} and a PUT for owners, which both return the view. */

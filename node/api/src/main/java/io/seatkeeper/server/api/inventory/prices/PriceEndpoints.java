@@ -65,12 +65,12 @@ public final class PriceEndpoints {
       PromoCodeStore codes,
       PromoCodeValidator validator,
       TimeSource time) {
-    this.time = time;
     this.events = events;
     this.dispatcher = dispatcher;
     this.providers = providers;
     this.codes = codes;
     this.validator = validator;
+    this.time = time;
   }
 
   public List<Route> routes() {

@@ -26,8 +26,8 @@ public final class CodeGuessLimiter {
   private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_WRONG);
 
   public CodeGuessLimiter(TrustedProxies proxies, TimeSource time) {
-    this.time = time;
     this.proxies = proxies;
+    this.time = time;
   }
 
   /**

@@ -37,9 +37,9 @@ public final class PromoCodeValidator {
   private final CodeGuessLimiter limiter;
 
   public PromoCodeValidator(PromoCodeStore store, CodeGuessLimiter limiter, TimeSource time) {
-    this.time = time;
     this.store = store;
     this.limiter = limiter;
+    this.time = time;
   }
 
   private record Wanted(int event, String ticketType, int quantity) {}

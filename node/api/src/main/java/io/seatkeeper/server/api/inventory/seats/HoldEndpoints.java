@@ -39,9 +39,9 @@ public final class HoldEndpoints {
   private final IdempotencyCacheHeadroom reserve = new IdempotencyCacheHeadroom();
 
   public HoldEndpoints(SaleRequestSupport sale, OnlineSaleGate gate, TokenLeaseConverter leases) {
-    this.leases = leases;
-    this.gate = gate;
     this.sale = sale;
+    this.gate = gate;
+    this.leases = leases;
   }
 
   public List<Route> routes() {

@@ -49,9 +49,9 @@ public final class WithheldSeatEndpoints {
   private final Map<Reach, Known> known = new ConcurrentHashMap<>();
 
   public WithheldSeatEndpoints(EventDirectory events, PromoCodeValidator codes, TimeSource time) {
-    this.time = time;
     this.events = events;
     this.codes = codes;
+    this.time = time;
   }
 
   /**

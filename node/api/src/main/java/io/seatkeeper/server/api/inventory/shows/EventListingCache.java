@@ -80,17 +80,17 @@ public final class EventListingCache implements EventListingSource {
       PromoCodeStore codes,
       OnlineSaleGate onlineSale,
       OrganiserProfileStore profiles) {
-    this.time = time;
-    this.events = events;
     this.catalogue = catalogue;
+    this.events = events;
+    this.time = time;
     this.sellers =
         documentStores.of(SellerRequests.SELLER.withType(LegalPages.class, LegalPages.NONE));
-    this.profiles = profiles;
     this.store = store;
     this.schedule = schedule;
     this.calledOff = calledOff;
     this.codes = codes;
     this.onlineSale = onlineSale;
+    this.profiles = profiles;
   }
 
   @Override

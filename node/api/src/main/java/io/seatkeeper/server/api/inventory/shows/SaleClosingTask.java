@@ -31,9 +31,9 @@ public final class SaleClosingTask {
   private final EventSchedule schedule;
 
   public SaleClosingTask(ShardRouter shards, EventSchedule schedule, TimeSource time) {
-    this.time = time;
     this.shards = shards;
     this.schedule = schedule;
+    this.time = time;
   }
 
   public ScheduledTask start(Scheduler scheduler) {

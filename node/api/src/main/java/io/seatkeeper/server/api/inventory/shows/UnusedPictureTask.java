@@ -59,9 +59,9 @@ final class UnusedPictureTask {
     this.binary =
         kinds.filter(kind -> kind.type() == Bytes.class && !kind.equals(DocumentStore.DELETED));
     this.catalogue = catalogue;
+    this.index = index;
     this.dispatcher = dispatcher;
     this.time = time;
-    this.index = index;
     // Event details are the only archived documents that name pictures.
     index.add(
         new DocumentProjection(

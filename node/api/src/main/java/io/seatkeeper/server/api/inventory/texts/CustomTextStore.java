@@ -47,8 +47,8 @@ public final class CustomTextStore {
   private List<Long> told = List.of();
 
   CustomTextStore(DocumentStore<OwnTexts> documents, Shard catalogue) {
-    this.catalogue = catalogue;
     this.documents = documents;
+    this.catalogue = catalogue;
   }
 
   /** Returns the page texts with the organisers' overrides. */

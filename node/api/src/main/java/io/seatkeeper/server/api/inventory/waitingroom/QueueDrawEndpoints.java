@@ -40,9 +40,9 @@ public final class QueueDrawEndpoints {
   private final QueueSigningKeys keys;
 
   QueueDrawEndpoints(EventDirectory events, QueueSigningKeys keys, TimeSource time) {
-    this.time = time;
-    this.keys = keys;
     this.events = events;
+    this.keys = keys;
+    this.time = time;
   }
 
   public List<Route> routes() {

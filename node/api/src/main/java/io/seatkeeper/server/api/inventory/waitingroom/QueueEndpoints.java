@@ -48,11 +48,11 @@ public final class QueueEndpoints {
       TokenLeaseConverter tokenLeaseConverter,
       boolean signedBuyers,
       TimeSource time) {
-    this.time = time;
     this.cache = cache;
     this.dispatcher = dispatcher;
     this.tokenLeaseConverter = tokenLeaseConverter;
     this.signedBuyers = signedBuyers;
+    this.time = time;
   }
 
   public List<Route> routes() {

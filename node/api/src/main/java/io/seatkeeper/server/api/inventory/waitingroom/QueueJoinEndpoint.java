@@ -49,11 +49,11 @@ public final class QueueJoinEndpoint {
       RecentJoins recent,
       boolean signedBuyers,
       TimeSource time) {
-    this.time = time;
     this.cache = cache;
     this.batcher = batcher;
     this.recent = recent;
     this.signedBuyers = signedBuyers;
+    this.time = time;
   }
 
   Route route() {

@@ -32,9 +32,9 @@ final class QueueSigningKeys {
   private record Keys(HoldTokenSigner tokens, SigningKey signing) {}
 
   QueueSigningKeys(EventDirectory events, Shard catalogue, TimeSource time) {
-    this.time = time;
     this.events = events;
     this.catalogue = catalogue;
+    this.time = time;
   }
 
   /** May block. */

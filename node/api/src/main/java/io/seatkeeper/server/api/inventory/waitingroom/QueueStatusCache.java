@@ -46,10 +46,10 @@ public final class QueueStatusCache {
       Function<EventMetadata, QueueBodies.Beside> besides,
       QueueSigningKeys keys,
       TimeSource time) {
-    this.time = time;
     this.events = events;
     this.besides = besides;
     this.keys = keys;
+    this.time = time;
   }
 
   private final class Slot {

@@ -76,10 +76,10 @@ final class RegistrationLinkSender implements AutoCloseable {
       QueueSigningKeys keys,
       PageTexts texts,
       OrganiserProfileStore profiles) {
-    this.time = time;
-    this.workers = workers;
-    this.events = events;
     this.activeMailServer = activeMailServer;
+    this.events = events;
+    this.workers = workers;
+    this.time = time;
     this.webhookClient = webhookClient;
     this.keys = keys;
     this.texts = texts;

@@ -19,9 +19,9 @@ public final class ShopRedirectPasses implements ShopRedirectKeys {
   private final ApiKeyCache keys;
 
   public ShopRedirectPasses(EventDirectory events, ApiKeyCache keys, TimeSource time) {
-    this.time = time;
     this.events = events;
     this.keys = keys;
+    this.time = time;
   }
 
   @Override

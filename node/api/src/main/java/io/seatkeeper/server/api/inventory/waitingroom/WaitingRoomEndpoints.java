@@ -69,12 +69,12 @@ public final class WaitingRoomEndpoints {
       QueueSupplementalSettingsStore store,
       WebhookUrlPolicy webhookUrlPolicy,
       TimeSource time) {
-    this.time = time;
-    this.store = store;
-    this.webhookUrlPolicy = webhookUrlPolicy;
     this.events = events;
     this.dispatcher = dispatcher;
     this.tokenLeaseConverter = tokenLeaseConverter;
+    this.store = store;
+    this.webhookUrlPolicy = webhookUrlPolicy;
+    this.time = time;
   }
 
   public List<Route> routes() {
