@@ -3,17 +3,12 @@ package io.seatkeeper.server.api.inventory.context;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.outcome.Change;
-import io.seatkeeper.core.outcome.Change.EventChanged;
-import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.auth.PagePublicApiKey;
 import io.seatkeeper.server.exchange.Exchange;
@@ -24,26 +19,18 @@ import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds events by key within a {@link WorkspaceScope}. The events in memory are loaded at startup
  * and kept up to date; an event that is not cached, such as an archived one, is read on demand.
  */
 public final class EventDirectory implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(EventDirectory.class);
-
   private static final Duration ARRIVAL = Duration.ofSeconds(2);
 
   /** Never occurs in an event key. */
@@ -51,9 +38,7 @@ public final class EventDirectory implements AutoCloseable {
 
   private final ShardRouter shards;
   private final Predicate<Mode> pageSells;
-  private final Map<String, EventMetadata> known = new ConcurrentHashMap<>();
-  private final AtomicLong deletions = new AtomicLong();
-  private final Shard.Subscription subscription;
+  private final EventMetadataCache cache;
 
   /**
    * A directory of every shard's events.
@@ -63,18 +48,17 @@ public final class EventDirectory implements AutoCloseable {
   public EventDirectory(ShardRouter shards, Predicate<Mode> pageSells) {
     this.shards = shards;
     this.pageSells = pageSells;
-    this.subscription = shards.subscribe(Follower::new);
-    shards.ofEvents().forEach(this::readAll);
+    this.cache = new EventMetadataCache(shards, this::load, this::loadResident);
   }
 
   /** Finds an event without blocking: a cache miss is loaded on another thread. */
   public CompletionStage<Optional<EventMetadata>> findLater(WorkspaceScope scope, String key) {
-    EventMetadata found = known.get(key);
+    EventMetadata found = cache.getIfPresent(key);
     CompletionStage<Optional<EventMetadata>> read =
         found != null
             ? CompletableFuture.completedStage(Optional.of(found))
             : CompletableFuture.supplyAsync(
-                () -> Optional.ofNullable(readAhead(key)), Thread::startVirtualThread);
+                () -> Optional.ofNullable(cache.tryLoad(key)), Thread::startVirtualThread);
     return read.thenApply(event -> event.filter(each -> scope.includes(each.workspace())));
   }
 
@@ -86,30 +70,20 @@ public final class EventDirectory implements AutoCloseable {
 
   /** Returns the event if it is cached. Does not block. */
   public @Nullable EventMetadata known(WorkspaceScope scope, String key) {
-    EventMetadata found = known.get(key);
+    EventMetadata found = cache.getIfPresent(key);
     return found != null && scope.includes(found.workspace()) ? found : null;
   }
 
   /** The event, or null when the scope has none; may block. */
   public @Nullable EventMetadata findOrNull(WorkspaceScope scope, String key) {
-    EventMetadata found = known.containsKey(key) ? known(scope, key) : readAhead(key);
+    EventMetadata found =
+        cache.getIfPresent(key) != null ? known(scope, key) : cache.tryLoad(key);
     return found != null && scope.includes(found.workspace()) ? found : null;
   }
 
   /** Drops archived events from the cache, so that it does not grow with history. */
   public void evictArchived() {
-    known.values().stream()
-        .collect(Collectors.groupingBy(EventMetadata::shard))
-        .forEach(
-            (shard, events) ->
-                shard
-                    .read(view -> events.stream().filter(each -> isArchived(view, each)).toList())
-                    .forEach(this::forget));
-  }
-
-  private static boolean isArchived(ShardView view, EventMetadata event) {
-    EventView seen = view.event(event.number());
-    return seen != null && seen.archived();
+    cache.evictArchived();
   }
 
   /** The event that a request's path names, in the request's scope; may block. */
@@ -123,25 +97,18 @@ public final class EventDirectory implements AutoCloseable {
    * @throws io.seatkeeper.server.problem.ProblemException when the scope has none
    */
   public EventMetadata find(WorkspaceScope scope, String key) {
-    return scope.require(lookUp(key));
+    return scope.require(cache.getOrLoad(key));
   }
 
-  private EventMetadata lookUp(String key) {
-    EventMetadata found = known.get(key);
-    if (found != null) {
-      return found;
-    }
-    long deletionsBefore = deletions.get();
+  private EventMetadata load(String key) {
     EventMetadata read = readWhereItIs(key);
     if (read == null && awaitArrival(groupOf(key))) {
       read = readWhereItIs(key);
     }
-    EventMetadata there = read;
     if (read == null) {
       requireCaughtUp(groupOf(key));
       throw Problems.eventUnknown(key).thrown();
     }
-    known.compute(key, (_, _) -> deletions.get() == deletionsBefore ? there : null);
     return read;
   }
 
@@ -292,13 +259,11 @@ public final class EventDirectory implements AutoCloseable {
 
   /** Reloads all events. A new payment provider can change which ones the built-in page sells. */
   public void readAgain() {
-    deletions.incrementAndGet();
-    known.clear();
-    shards.ofEvents().forEach(this::readAll);
+    cache.reloadAll();
   }
 
   public void forget(EventMetadata event) {
-    known.remove(event.key(), event);
+    cache.evict(event);
   }
 
   /** Returns an event key's placement group: the part before the first dot, or the whole key. */
@@ -309,92 +274,16 @@ public final class EventDirectory implements AutoCloseable {
 
   @Override
   public void close() {
-    subscription.close();
+    cache.close();
   }
 
-  private void readAll(Shard shard) {
-    List<EventMetadata> all =
-        shard.read(
-            view ->
-                view.residentEvents().stream()
-                    .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-                    .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
-                    .toList());
-    all.forEach(event -> known.putIfAbsent(event.key(), event));
-  }
-
-  private final class Follower implements ChangeListener {
-    private final Shard shard;
-
-    Follower(Shard shard) {
-      this.shard = shard;
-    }
-
-    @Override
-    public void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
-      follow(shard, changes);
-    }
-
-    @Override
-    public void onReplaced(long index) {
-      deletions.incrementAndGet();
-      known.values().removeIf(event -> event.shard().equals(shard));
-      Thread.ofVirtual().start(() -> readAll(shard));
-    }
-  }
-
-  /** Runs on the apply thread, so it evicts at once but loads on other threads. */
-  private void follow(Shard shard, List<Change> changes) {
-    for (Change change : changes) {
-      if (change instanceof EventChanged event) {
-        if (event.fact() == EventFact.DELETED || event.fact() == EventFact.MOVED_AWAY) {
-          deletions.incrementAndGet();
-          known.remove(event.detail());
-        } else if (event.fact() == EventFact.MOVED_HERE || event.fact() == EventFact.BROUGHT_BACK) {
-          deletions.incrementAndGet();
-          known.remove(event.detail());
-          Thread.ofVirtual().start(() -> readAhead(event.detail()));
-        } else if (event.fact() == EventFact.CHART_CHANGED) {
-          chartChanged(shard, event.event());
-        } else if (event.fact() == EventFact.CREATED) {
-          Thread.ofVirtual().start(() -> readAhead(event.detail()));
-        } else if (event.fact() == EventFact.ROOM_CHANGED) {
-          roomChanged(shard, event);
-        }
-      }
-    }
-  }
-
-  /** Commands built for the old chart stay valid, because objects keep their indexes. */
-  private void chartChanged(Shard shard, int number) {
-    deletions.incrementAndGet();
-    for (EventMetadata event : known.values()) {
-      if (event.number() == number && event.shard().equals(shard)) {
-        forget(event);
-        Thread.ofVirtual().start(() -> readAhead(event.key()));
-      }
-    }
-  }
-
-  /** Counts as an invalidation, because a concurrent load may have read the old value. */
-  private void roomChanged(Shard shard, EventChanged change) {
-    if (change.detail().equals("ON") || change.detail().equals("OFF")) {
-      deletions.incrementAndGet();
-      known.replaceAll(
-          (_, event) ->
-              event.number() == change.event() && event.shard().equals(shard)
-                  ? event.withRoom(change.detail().equals("ON"))
-                  : event);
-    }
-  }
-
-  private @Nullable EventMetadata readAhead(String key) {
-    try {
-      return lookUp(key);
-    } catch (ProblemException | ShardException e) {
-      LOG.debug("Could not preload event {}: {}", key, e.getMessage());
-      return null;
-    }
+  private List<EventMetadata> loadResident(Shard shard) {
+    return shard.read(
+        view ->
+            view.residentEvents().stream()
+                .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+                .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
+                .toList());
   }
 
   private @Nullable EventMetadata read(Shard shard, ShardView view, String key) {
