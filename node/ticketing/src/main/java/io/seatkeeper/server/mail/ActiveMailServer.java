@@ -14,19 +14,19 @@ public final class ActiveMailServer {
   private volatile Predicate<String> permitted = _ -> true;
 
   /**
-   * Before the owner has chosen anything.
+   * Creates the holder, with no server chosen yet.
    *
-   * @param configured null where the configuration says nothing
+   * @param configured null if the configuration has no mail server
    */
   public ActiveMailServer(@Nullable MailSettings configured) {
     this.configured = configured;
   }
 
   /**
-   * Takes what the owner has chosen.
+   * Applies the owner's choice.
    *
-   * @param settings null for no mail
-   * @param pages where buyers open the pages; empty where nobody has said it
+   * @param settings null to send no email
+   * @param pages the pages' public URL; empty if not set
    */
   public void choose(@Nullable MailSettings settings, String pages) {
     chosen = settings;
@@ -43,12 +43,12 @@ public final class ActiveMailServer {
     return permitted.test(workspace);
   }
 
-  /** Whether the configuration says it, so that no choice counts. */
+  /** Whether the configuration sets the server, which overrides the owner's choice. */
   public boolean isFixed() {
     return configured != null;
   }
 
-  /** Null where buyers get no mail. */
+  /** Returns null if email is disabled. */
   public @Nullable MailSettings settings() {
     return configured == null ? chosen : configured;
   }
@@ -57,7 +57,7 @@ public final class ActiveMailServer {
     return settings() != null;
   }
 
-  /** Where buyers open the pages; empty for wherever a request was sent to. */
+  /** The pages' public URL; empty to use each request's own origin. */
   public String pages() {
     return configured == null ? chosenPages : configured.pages();
   }

@@ -19,7 +19,7 @@ final class AttachmentStream implements ReadStream<Buffer> {
     this.unsent = content;
   }
 
-  /** It can be sent once. */
+  /** Returns an attachment that can be sent only once. */
   static MailAttachment attachmentOf(Buffer content) {
     return MailAttachment.create()
         .setStream(new AttachmentStream(content))

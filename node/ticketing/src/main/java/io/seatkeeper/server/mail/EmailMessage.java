@@ -8,12 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * An email to one recipient.
  *
- * @param id its Message-ID without brackets: the same whenever it is sent again
- * @param language of its text, by two letters
- * @param paper a PDF that goes with it; null for none
- * @param paperName what its file is called
- * @param told what it says of the order; null for nothing new
- * @param counts what it counts for where only so many may go out in an hour
+ * @param id its Message-ID without brackets; the same on every retry
+ * @param language a two-letter code
+ * @param paper the attached PDF; null for none
+ * @param told the order state that it reports; null if it reports nothing new
+ * @param counts the hourly limits that it counts against
  */
 public record EmailMessage(
     String id,

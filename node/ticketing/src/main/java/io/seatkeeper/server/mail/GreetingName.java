@@ -24,7 +24,7 @@ public final class GreetingName {
   /** Chinese and Japanese sentences have few characters, and no spaces. */
   private static final int MAX_IDEOGRAPHS = 16;
 
-  /** Sentences have words without a capital, as short names have that are typed in haste. */
+  /** More lowercase words suggest a sentence, unless the name is short. */
   private static final int MAX_PLAIN_WORDS = 2;
 
   private static final int MAX_WORDS_IN_HASTE = 3;
@@ -32,7 +32,7 @@ public final class GreetingName {
   /** They belong to names in the scripts of Persian, Hindi and others. */
   private static final Pattern JOINERS = Pattern.compile("[\\x{200C}\\x{200D}]");
 
-  /** No name has these, but links and messages do. */
+  /** Characters that occur in links and messages, but never in names. */
   private static final Pattern FOREIGN =
       Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}@:<>\\[\\]{}|\\\\=#%*?!;_~^。\\p{Sc}]|www\\.|//");
 
@@ -45,14 +45,14 @@ public final class GreetingName {
 
   private static final Pattern SENTENCE_END = Pattern.compile("[\\p{L}\\p{M}]{6,}\\.\\s+\\S");
 
-  /** What people write before a name with a dot, and often without a space. */
+  /** Abbreviated titles, often followed by a dot without a space. */
   private static final Set<String> SHORTENED =
       Set.of(
           "co", "dipl", "dott", "dr", "dra", "fr", "frl", "hr", "ing", "jr", "mag", "me", "med",
           "mlle", "mme", "mr", "mrs", "ms", "phil", "prof", "sig", "sr", "sra", "srta", "st", "sta",
           "ste", "univ");
 
-  /** Small words between names. */
+  /** Name particles, which do not count as words. */
   private static final Set<String> BETWEEN =
       Set.of(
           "a", "af", "al", "am", "and", "av", "aux", "ben", "bin", "bint", "da", "das", "de", "del",
@@ -62,7 +62,7 @@ public final class GreetingName {
 
   private GreetingName() {}
 
-  /** A typed name as a mail may repeat it; empty when it may not. */
+  /** Returns the name as an email may show it; empty if it must be omitted. */
   public static String of(String typed) {
     String name = Normalizer.normalize(typed, Normalizer.Form.NFKC).strip();
     boolean foreign =
@@ -115,7 +115,7 @@ public final class GreetingName {
     return false;
   }
 
-  /** {@code J.Smith} is a name, and might be a domain: a space ends that. */
+  /** Adds a space to names such as {@code J.Smith}, which could be read as a domain. */
   private static String spaced(String name) {
     return JOINED
         .matcher(name)

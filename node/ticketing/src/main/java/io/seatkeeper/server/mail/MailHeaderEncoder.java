@@ -29,7 +29,7 @@ final class MailHeaderEncoder {
     return isPlain(line) ? line : encoded(line);
   }
 
-  /** An address with the name of whom it belongs to; without one where the name is empty. */
+  /** Formats an address with its display name, which may be empty. */
   static String sender(String name, String address) {
     String line = line(name);
     if (line.isEmpty()) {
@@ -53,7 +53,7 @@ final class MailHeaderEncoder {
         : "\"" + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
   }
 
-  /** Encoded words, each of whole letters: a reader puts them together without a space. */
+  /** Splits a text into encoded words, between code points. Readers join them without spaces. */
   private static String encoded(String line) {
     List<String> words = new ArrayList<>();
     StringBuilder part = new StringBuilder();

@@ -8,14 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's settings for sending email.
  *
- * @param host the mail server
- * @param security how the connection is kept private
- * @param user who logs in; empty for nobody
- * @param password empty where there is a token instead
+ * @param user the login name; empty for no login
+ * @param password empty if a token is used
  * @param from the sender's address
- * @param fromName what the sender is called; may be empty
- * @param replyTo where answers go; empty for the sender
- * @param pages where buyers reach the pages, without a slash at the end
+ * @param fromName the sender's display name; may be empty
+ * @param replyTo the Reply-To address; empty for the sender's
+ * @param pages the pages' public URL, without a trailing slash
  * @param tokenFile a file with an OAuth 2 access token, read at each login; null for a password
  */
 public record MailSettings(
@@ -29,7 +27,7 @@ public record MailSettings(
     String replyTo,
     String pages,
     @Nullable Path tokenFile) {
-  /** The same with a password, or without a login. */
+  /** Creates settings with a password, or without a login. */
   public MailSettings(
       String host,
       int port,
@@ -43,25 +41,25 @@ public record MailSettings(
     this(host, port, security, user, password, from, fromName, replyTo, pages, null);
   }
 
-  /** The port to which programs hand mail in. */
+  /** The mail submission port. */
   public static final int PORT = 587;
 
-  /** What a sender's address looks like. */
+  /** The pattern of a sender's address. */
   public static final String ADDRESS = "[!-~&&[^\\s<>(),;:\"@]]+@[A-Za-z0-9.-]+";
 
-  /** What a sender may be called. */
+  /** The pattern of a sender's display name. */
   public static final String NAME = "[^\\p{C}<>\"()@]{0,100}";
 
   private static final Pattern DOMAIN =
       Pattern.compile("(?i)https?://([a-z0-9.-]+\\.[a-z][a-z0-9-]*)(?:[:/].*)?");
 
-  /** How a connection to the mail server is kept private. */
+  /** The encryption of the connection to the mail server. */
   public enum Security {
-    /** It begins in plain text and must change to TLS before anything is said. */
+    /** Starts in plain text, and must upgrade to TLS before anything is sent. */
     STARTTLS,
     /** TLS from the first byte. */
     TLS,
-    /** Everybody on the way can read it. */
+    /** No encryption. */
     NONE
   }
 

@@ -49,7 +49,7 @@ public final class SmtpClient implements AutoCloseable {
 
   private static final int CONNECT_MILLIS = 10_000;
 
-  /** Servers may look at a letter for that long before they say whether they take it. */
+  /** Servers may scan an email for this long before they accept it. */
   private static final long ANSWER_SECONDS = 600;
 
   /** Short: a pooled connection to an address that has gone silent stalls the next email. */
@@ -58,7 +58,7 @@ public final class SmtpClient implements AutoCloseable {
   /** Some servers write whole pages. */
   private static final int MAX_REASON = 500;
 
-  /** The client's words for a letter that is larger than the server had said it takes. */
+  /** The client's error for an email that exceeds the server's advertised size limit. */
   private static final String TOO_LARGE = "message exceeds allowed size limit";
 
   private static final Pattern ADDRESS = Pattern.compile("[!-~&&[^,<>()]]+@[!-~&&[^,<>()@]]+");
@@ -103,14 +103,14 @@ public final class SmtpClient implements AutoCloseable {
         settings.pages());
   }
 
-  /** Tokens last an hour or so: each login takes the one that is there then. */
+  /** Tokens expire after about an hour, so each login reads the file again. */
   private static UsernamePasswordCredentials token(String user, Path file) throws IOException {
     return new UsernamePasswordCredentials(user, Files.readString(file, UTF_8).strip());
   }
 
   /**
-   * Nothing is said of how certificates are held to the server's name: the client does that by
-   * itself, and no more once it is told to.
+   * Leaves hostname verification unset: the client verifies by default, and stops doing so if the
+   * option is set.
    */
   private static MailConfig config(MailSettings settings) {
     MailConfig config =
@@ -134,21 +134,20 @@ public final class SmtpClient implements AutoCloseable {
         : config.setUsername(settings.user()).setPassword(settings.password());
   }
 
-  /** What became of a letter. */
   public enum Delivery {
     SENT,
-    /** The server refuses this one for now, and takes others perhaps. */
+    /** The server rejects this email for now, and may accept others. */
     LATER,
-    /** It takes none now: it is away, or it does not know the sender. */
+    /** The server accepts no email now: it is unreachable, or rejects the sender. */
     AWAY,
-    /** It will never take this one: there is no such address, for one. */
+    /** The server rejects this email permanently, for example for an unknown address. */
     REFUSED
   }
 
   /**
-   * What became of a letter, and what the server said of it.
+   * The result of sending an email.
    *
-   * @param reason empty when it was sent
+   * @param reason the server's reply or the error; empty if the email was sent
    */
   public record Answer(Delivery delivery, String reason) {
     /** Whether the account has reached a sending limit. */
@@ -217,7 +216,9 @@ public final class SmtpClient implements AutoCloseable {
     return reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) + "…" : reason;
   }
 
-  /** What the client would make of names and subjects breaks letters apart. */
+  /**
+   * Encodes the sender and subject itself, because the client would split multi-byte characters.
+   */
   private MailMessage message(EmailMessage email, String to) {
     MailMessage message =
         new MailMessage()
@@ -257,7 +258,7 @@ public final class SmtpClient implements AutoCloseable {
         : settings.fromName();
   }
 
-  /** Domains may have any letters; on the wire they have plain ones. Null where that fails. */
+  /** Converts an internationalised domain to ASCII; null if the address is invalid. */
   private static @Nullable String address(String typed) {
     int at = typed.lastIndexOf('@');
     try {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * problem with the buyer's address is permanent; anything else is fixable or temporary.
  */
 final class SmtpRejection {
-  /** How the client begins its words about each step. */
+  /** The prefixes of the client's error messages, by SMTP step. */
   private static final String OF_SENDER = "sender address not accepted";
 
   private static final String OF_RECIPIENT = "recipient address not accepted";
@@ -25,7 +25,7 @@ final class SmtpRejection {
           "sender|from address|mail from|\\b(?:helo|ehlo)\\b|client host",
           Pattern.CASE_INSENSITIVE);
 
-  /** A server that refuses an address may mean who sends, a full mailbox, or its own trouble. */
+  /** Recipient rejections that are really about the sender, a full mailbox or the server. */
   private static final Pattern NOT_THE_ADDRESS =
       Pattern.compile(
           "\\b5\\.(1\\.[7-9]|2\\.2|[3467]\\.\\d)|relay|authenticat|quota|limit|spam|bl[ao]ck.?list",
@@ -76,7 +76,7 @@ final class SmtpRejection {
     return SENDING_LIMIT.matcher(words).find() && !MAILBOX_LIMIT.matcher(words).find();
   }
 
-  /** All that the server said, with its codes. */
+  /** The server's full reply, with its status codes. */
   static String words(SMTPException said) {
     return String.join(" ", said.getReplyMessages());
   }

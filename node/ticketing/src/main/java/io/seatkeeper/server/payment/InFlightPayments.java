@@ -20,14 +20,13 @@ final class InFlightPayments {
   private final Map<OrderName, CompletableFuture<Standing>> underWay = new ConcurrentHashMap<>();
   private final PaymentScheduler scheduler;
 
-  /** Takes a payment as far as it comes for now. */
   @FunctionalInterface
   interface Driver {
     /**
-     * Goes on with an order's payment.
+     * Advances an order's payment as far as it can go for now.
      *
-     * @return what the provider said last; null when nobody could know of the payment, or when the
-     *     provider was silent
+     * @return the provider's last status; null if no provider could know of the payment, or the
+     *     provider did not respond
      */
     @Nullable Standing drive() throws InterruptedException;
   }
@@ -40,12 +39,11 @@ final class InFlightPayments {
     return underWay.size();
   }
 
-  /** The payment that somebody waits for; null for none. */
+  /** Returns the order's payment in progress; null for none. */
   @Nullable CompletableFuture<Standing> of(OrderName name) {
     return underWay.get(name);
   }
 
-  /** Begins a payment, or joins the order's one. */
   CompletableFuture<Standing> begin(
       OrderName name, @Nullable Card card, String approval, Driver driver) {
     CompletableFuture<Standing> flight = new CompletableFuture<>();

@@ -25,13 +25,13 @@ abstract class LeaderOrderTracker implements ChangeListener, AutoCloseable {
     this.subscription = shard.subscribe(this);
   }
 
-  /** An order that costs something has changed. Called on the log's thread. */
+  /** Called on the log's thread when an order that is not free has changed. */
   abstract void heard(OrderChanged order);
 
-  /** Reads all that there is to follow. */
+  /** Loads all orders to track. */
   abstract void readAll();
 
-  /** Another node leads the shard. */
+  /** Drops all orders, because another node leads the shard. */
   abstract void forgetAll();
 
   @Override
@@ -48,7 +48,7 @@ abstract class LeaderOrderTracker implements ChangeListener, AutoCloseable {
     }
   }
 
-  /** What is gone may have been the event by which orders of others are known here. */
+  /** A deleted event may have been the one under which an order of several events was tracked. */
   private static boolean bringsOrders(EventFact fact) {
     return fact == EventFact.MOVED_HERE || fact == EventFact.DELETED || fact == EventFact.FORGOTTEN;
   }
@@ -58,7 +58,7 @@ abstract class LeaderOrderTracker implements ChangeListener, AutoCloseable {
     unread = true;
   }
 
-  /** Reads what this node has to know when it begins to lead, and forgets it when it ends. */
+  /** Loads the orders when this node becomes leader, and drops them when it steps down. */
   void refresh() {
     if (!shard.status().leader()) {
       leading = false;

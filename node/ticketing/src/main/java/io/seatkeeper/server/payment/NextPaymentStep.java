@@ -27,15 +27,15 @@ final class NextPaymentStep {
     FAIL,
     /** The log frees the places of a confirmed order. */
     VOID,
-    /** The log hears that the money was taken. */
+    /** The log records the capture. */
     RECORD_PAYMENT,
-    /** The log hears that the money was returned. */
+    /** The log records the refund. */
     RECORD_REFUND,
-    /** The provider takes the money. */
+    /** The provider captures the payment. */
     CAPTURE,
-    /** The provider gives the reservation up. */
+    /** The provider voids the authorisation. */
     GIVE_UP,
-    /** The provider returns money that the order cannot own up to: it has another payment. */
+    /** The provider refunds a duplicate payment: the order already has another. */
     REFUND
   }
 

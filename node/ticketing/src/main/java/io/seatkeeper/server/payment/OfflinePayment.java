@@ -18,7 +18,6 @@ public record OfflinePayment(Way way, String about, String order) {
   private static final Pattern FORM = Pattern.compile("([a-z]+)/([a-z0-9]{8,12})/(.+)");
   private static final Pattern SECONDS = Pattern.compile("\\d{9,12}");
 
-  /** The offline payment methods. */
   public enum Way {
     /** By bank transfer, before a deadline. */
     TRANSFER,

@@ -15,14 +15,13 @@ import org.slf4j.LoggerFactory;
  * while on the bank's page.
  */
 final class PaymentApprovalOrderExtender {
-  /** What an approval with a phone takes at the most. */
+  /** The longest time that an approval on a phone takes. */
   static final long MAX_MILLIS = 300_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(PaymentApprovalOrderExtender.class);
 
   private PaymentApprovalOrderExtender() {}
 
-  /** Does so where it is needed. */
   static void give(PaymentOrderAccess orders, OrderName name, Ordered ordered, Standing standing)
       throws InterruptedException {
     if (isNeeded(ordered, standing)) {
@@ -30,7 +29,7 @@ final class PaymentApprovalOrderExtender {
     }
   }
 
-  /** Gives an order so much time from now on; a buyer who gets no more has what is left. */
+  /** Moves an order's deadline to the given time from now. On failure, the old deadline stays. */
   static void give(PaymentOrderAccess orders, OrderName name, Ordered ordered, long millis)
       throws InterruptedException {
     long payBy = ordered.order().payByLogMillis() - ordered.remainingMillis() + millis;
@@ -49,7 +48,7 @@ final class PaymentApprovalOrderExtender {
     return Math.min(MAX_MILLIS, ordered.longestHoldMillis());
   }
 
-  /** Whether somebody approves the payment, and has little time left. */
+  /** Whether the buyer is approving the payment, and has little time left. */
   private static boolean isNeeded(Ordered ordered, Standing standing) {
     return standing instanceof AwaitsBuyer
         && ordered.order().state() == OrderState.OPEN

@@ -73,12 +73,10 @@ public final class PaymentProcessor implements AutoCloseable {
     HEARD
   }
 
-  /** Creates the processor for a node's orders. */
   public PaymentProcessor(PaymentOrderAccess orders, PaymentSettings settings, TimeSource time) {
     this(orders, settings, time, new PaymentClock(time, 1));
   }
 
-  /** Creates a processor with a different clock. */
   PaymentProcessor(
       PaymentOrderAccess orders, PaymentSettings settings, TimeSource time, PaymentClock clock) {
     this.time = time;
@@ -98,7 +96,6 @@ public final class PaymentProcessor implements AutoCloseable {
     return payments.count();
   }
 
-  /** The number of queued payments. */
   public int waiting() {
     return scheduler.waiting();
   }
@@ -108,7 +105,6 @@ public final class PaymentProcessor implements AutoCloseable {
     return scheduler.waitMillis();
   }
 
-  /** Whether an order's payment is queued. */
   public boolean isWaiting(OrderName name) {
     return scheduler.isWaiting(name);
   }

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
  * been paid in the meantime, perhaps through another node, does not block the queue.
  */
 final class PaymentQueue {
-  /** From so many that have left the line, one can tell how long each takes. */
+  /** The number of dequeued payments in one sample of the queue's speed. */
   private static final int ENOUGH = 25;
 
-  /** The weight of the latest of them in the mean time that one takes. */
+  /** The weight of the latest sample in the moving average. */
   private static final double WEIGHT = 0.3;
 
-  /** So often orders are dropped that were paid elsewhere. */
+  /** The interval at which orders that were paid elsewhere are dropped. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A payment that is called a little late does not put off those behind. */
+  /** A payment that starts less than this late does not delay those behind it. */
   private static final long LITTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final LongSupplier paceNanos;
@@ -37,13 +37,13 @@ final class PaymentQueue {
   private long leftSinceNanos;
   private volatile boolean closed;
 
-  /** When the last payment began; only the one thread that moves the line changes it. */
+  /** The start time of the last payment; written only by the queue's thread. */
   private volatile long begunNanos;
 
   /**
-   * A line.
+   * Creates an empty queue.
    *
-   * @param paceNanos how long after one payment the next may begin, as things are
+   * @param paceNanos the current minimum interval between the starts of two payments
    * @param open whether an order is still to be paid
    */
   PaymentQueue(LongSupplier paceNanos, Predicate<OrderName> open, PaymentClock clock) {
@@ -54,19 +54,18 @@ final class PaymentQueue {
     this.begunNanos = clock.nanos() - (long) everyNanos;
   }
 
-  /** A place in the line. */
   static final class Place {
     private final OrderName order;
     private final CountDownLatch turn = new CountDownLatch(1);
 
-    /** How many came before it, and before all that were called since then. */
+    /** The number of entries ahead, including those released since the last renumbering. */
     private int rank;
 
     private Place(OrderName order) {
       this.order = order;
     }
 
-    /** Waits until it is called; false when that takes longer. */
+    /** Waits for this entry's turn; false on timeout. */
     boolean await(long nanos) throws InterruptedException {
       return turn.await(nanos, TimeUnit.NANOSECONDS);
     }
@@ -76,7 +75,6 @@ final class PaymentQueue {
     }
   }
 
-  /** Takes the last place. */
   synchronized Place join(OrderName order) {
     Place place = new Place(order);
     place.rank = places.size() + called;
@@ -90,17 +88,16 @@ final class PaymentQueue {
     return place;
   }
 
-  /** How many are in the line. */
   synchronized int length() {
     return places.size();
   }
 
-  /** How many come before a place, or before who comes now. */
+  /** The number of entries ahead of the given one, or of a new one for null. */
   synchronized int ahead(@Nullable Place place) {
     return place == null ? places.size() : Math.max(0, place.rank - called);
   }
 
-  /** About how long somebody waits who has so many before. */
+  /** The estimated wait with the given number of entries ahead. */
   synchronized long waitMillis(int ahead) {
     long firstNanos = Math.max(0, begunNanos + (long) everyNanos - clock.nanos());
     return TimeUnit.NANOSECONDS.toMillis(firstNanos + (long) (ahead * everyNanos));
@@ -125,7 +122,7 @@ final class PaymentQueue {
     }
   }
 
-  /** The first place, which stays in the line until it is called; null at the end. */
+  /** Returns the first entry without removing it; null if none is left, which ends the thread. */
   private synchronized @Nullable Place first() {
     moving = !places.isEmpty();
     return places.peek();
@@ -142,7 +139,7 @@ final class PaymentQueue {
     learn(1);
   }
 
-  /** Sends those away who have nothing to pay any more. */
+  /** Releases and removes entries whose orders no longer need payment. */
   private synchronized void drop(List<Place> over) {
     over.forEach(place -> place.turn.countDown());
     places.removeIf(Place::isCalled);
@@ -164,7 +161,7 @@ final class PaymentQueue {
     }
   }
 
-  /** An order that cannot be looked up has a turn all the same: its buyer hears why there. */
+  /** An order whose lookup fails keeps its turn, at which its buyer gets the error. */
   private boolean isOpen(OrderName order) {
     try {
       return !closed && open.test(order);
@@ -173,11 +170,7 @@ final class PaymentQueue {
     }
   }
 
-  /**
-   * Waits until the next payment may begin.
-   *
-   * @return since when it may
-   */
+  /** Waits until the next payment may start, and returns the time from which it could. */
   private long awaitBegin() throws InterruptedException {
     long atNanos = begunNanos + paceNanos.getAsLong();
     long leftNanos = atNanos - clock.nanos();
@@ -189,7 +182,7 @@ final class PaymentQueue {
     return leftNanos > -LITTLE_NANOS ? atNanos : clock.nanos();
   }
 
-  /** Calls everybody at once. */
+  /** Releases all entries without further pacing. */
   void close() {
     closed = true;
   }

@@ -75,7 +75,7 @@ public final class PaymentReconciler implements AutoCloseable {
     return watches.all().stream().mapToInt(ReconciliationSchedule::waiting).sum();
   }
 
-  /** How often this node has queried a provider about an order on its own initiative. */
+  /** The number of times that this node has queried a provider on its own initiative. */
   public long asked() {
     return asked.get();
   }

@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
  * orders are extended once if necessary.
  */
 final class PaymentScheduler implements AutoCloseable {
-  /** After a long line, a buyer still has so much time to approve the payment with the bank. */
+  /** The time that a buyer must have left for the bank's approval after a long wait. */
   private static final long APPROVAL_MILLIS = 120_000;
 
-  /** So much more time an order gets, once, where its events allow it. */
+  /** The single extension that an order gets, if its events allow it. */
   private static final long MORE_MILLIS = 600_000;
 
-  /** An order gets more time when so much is left at most: before its buyer is warned. */
+  /** An order is extended when at most this much time is left, before its buyer is warned. */
   private static final long SHORT_MILLIS = 90_000;
 
-  /** The same as a part of the time that it gets. */
+  /** The same threshold, as a divisor of the extension. */
   private static final int SHORT_PART = 6;
 
-  /** With a turn so near, a buyer does not hear of a line. */
+  /** Shorter waits are not shown to the buyer. */
   private static final long SOON_MILLIS = 2_000;
 
   private final PaymentOrderAccess orders;
@@ -42,11 +42,6 @@ final class PaymentScheduler implements AutoCloseable {
   private final Map<OrderName, Place> places = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  /**
-   * The turns of a node's payments.
-   *
-   * @param mostUnderWay payments that are under way at once
-   */
   PaymentScheduler(
       PaymentOrderAccess orders, Providers providers, int mostUnderWay, PaymentClock clock) {
     this.orders = orders;
@@ -60,12 +55,12 @@ final class PaymentScheduler implements AutoCloseable {
     return provider == null ? 0 : provider.pace().toNanos();
   }
 
-  /** Whether buyers stand in line anywhere: the owner may choose such a provider at any time. */
+  /** Whether any provider paces payments. The owner may choose such a provider at any time. */
   private boolean hasLines() {
     return paceNanos(Mode.TEST) > 0 || paceNanos(Mode.LIVE) > 0;
   }
 
-  /** An order's turn to pay, which may be still to come; whoever has it gives it back. */
+  /** An order's turn to pay, which may still be queued. Its holder must close it. */
   final class Turn implements AutoCloseable {
     private final OrderName name;
     private final String approval;
@@ -78,10 +73,10 @@ final class PaymentScheduler implements AutoCloseable {
     }
 
     /**
-     * Waits until it is there.
+     * Waits for the turn.
      *
-     * @return whether there is still something to be paid: another node may have been asked, too
-     * @throws ProblemException when the order would end before, or the node ends
+     * @return whether the order is still to be paid; another node may have handled it
+     * @throws ProblemException if the order would expire first, or the node is stopping
      */
     boolean await() throws InterruptedException {
       if (taken) {
@@ -119,10 +114,10 @@ final class PaymentScheduler implements AutoCloseable {
   }
 
   /**
-   * Takes a turn: at once where nobody has to wait, otherwise the last one of the line.
+   * Returns an immediate turn if payments are not paced, otherwise a queued one.
    *
-   * @param approval what the buyer shows of a payment that they have approved; empty for nothing
-   * @throws ProblemException when too many payments are under way, or the order would end before
+   * @param approval the secret of a payment that the buyer has approved; empty for none
+   * @throws ProblemException if too many payments are in progress, or the order would expire first
    */
   Turn take(OrderName name, @Nullable Card card, String approval) {
     Turn turn = new Turn(name, approval);
@@ -142,7 +137,7 @@ final class PaymentScheduler implements AutoCloseable {
     return turn;
   }
 
-  /** The line for an order's payment; null where there is none, or nothing to be paid. */
+  /** Returns null if payments are not paced, or there is nothing to pay. */
   private @Nullable PaymentQueue lineOf(Ordered ordered) {
     boolean payable = ordered.order().state() == OrderState.OPEN && !ordered.order().isFree();
     return payable && !closed && paceNanos(ordered.mode()) > 0
@@ -151,7 +146,7 @@ final class PaymentScheduler implements AutoCloseable {
         : null;
   }
 
-  /** Takes the last place of the line; whoever had a turn before needs no other one. */
+  /** Queues a turn, unless its payment has already started. */
   private void join(Turn turn) {
     Ordered ordered = orders.find(turn.name);
     PaymentQueue queue = ordered == null ? null : lineOf(ordered);
@@ -192,7 +187,7 @@ final class PaymentScheduler implements AutoCloseable {
     return Math.min(SHORT_MILLIS, spareMillis(ordered) / SHORT_PART);
   }
 
-  /** How long an order may last from any moment on; 0 when it has got more time already. */
+  /** The extension that an order can get, from any moment; 0 if it was already extended. */
   private static long spareMillis(Ordered ordered) {
     return ordered.order().marks().prolonged()
         ? 0
@@ -200,9 +195,9 @@ final class PaymentScheduler implements AutoCloseable {
   }
 
   /**
-   * Waits for a place's turn, and has the order prolonged before its time ends.
+   * Waits for an entry's turn, and extends the order before it expires.
    *
-   * @return whether the order is still open then
+   * @return whether the order is still open
    */
   private boolean standInLine(OrderName name, Place place) throws InterruptedException {
     boolean prolonged = false;
@@ -227,18 +222,17 @@ final class PaymentScheduler implements AutoCloseable {
     return false;
   }
 
-  /** Whether an order's payment stands in line: others may look after it meanwhile. */
+  /** Whether an order's payment is queued. It may be reconciled in the meantime. */
   boolean isWaiting(OrderName name) {
     Place place = places.get(name);
     return place != null && !place.isCalled();
   }
 
-  /** Orders whose payment has not begun yet. */
   int waiting() {
     return lines.values().stream().mapToInt(PaymentQueue::length).sum();
   }
 
-  /** How long whoever pays now has to wait. */
+  /** The estimated wait for a payment that is queued now. */
   long waitMillis() {
     return lines.values().stream()
         .mapToLong(queue -> queue.waitMillis(queue.length()))
@@ -246,7 +240,7 @@ final class PaymentScheduler implements AutoCloseable {
         .orElse(0);
   }
 
-  /** The line before an order's payment; null when it takes no time worth speaking of. */
+  /** Returns null if the wait is negligible. */
   @Nullable PaymentQueuePosition ahead(OrderName name) {
     Ordered ordered = hasLines() ? orders.find(name) : null;
     PaymentQueue queue = ordered == null ? null : lineOf(ordered);

@@ -18,24 +18,23 @@ final class PendingPaymentChecks implements AutoCloseable {
   private static final int MAX_AT_ONCE = 64;
   private static final long PAUSE_MILLIS = 1_000;
 
-  /** Every nine minutes in the end. */
+  /** Caps the backoff at about nine minutes. */
   private static final int MAX_DOUBLINGS = 9;
 
-  /** With these pauses, a day. */
+  /** About a day, with this backoff. */
   private static final int MAX_SILENCES = 180;
 
   private final Look look;
 
-  /** The hints at each order that came since it was looked after last. */
+  /** One permit for each notification since the order was last checked. */
   private final Map<OrderName, Semaphore> hints = new ConcurrentHashMap<>();
 
   private final Semaphore looking = new Semaphore(MAX_AT_ONCE, true);
   private volatile boolean closed;
 
-  /** Looks after an order's payment. */
   @FunctionalInterface
   interface Look {
-    /** Whether it was heard how the payment stands; an exception says no. */
+    /** Checks a payment, and returns whether its status is known. An exception counts as false. */
     boolean after(OrderName order) throws InterruptedException;
   }
 
@@ -43,7 +42,7 @@ final class PendingPaymentChecks implements AutoCloseable {
     this.look = look;
   }
 
-  /** Keeps an order until its payment was looked after; returns at once. */
+  /** Keeps an order until its payment has been checked. Returns immediately. */
   void take(OrderName order) {
     if (!closed && hints.compute(order, this::hinted) == null) {
       LOG.warn(
@@ -92,7 +91,7 @@ final class PendingPaymentChecks implements AutoCloseable {
     hints.remove(order, hint);
   }
 
-  /** What was hinted at again meanwhile is looked after once more. */
+  /** Keeps the order for another check if a notification arrived during the last one. */
   private static @Nullable Semaphore unlessSilent(Semaphore hint) {
     return hint.availablePermits() > 0 ? hint : null;
   }
@@ -109,7 +108,6 @@ final class PendingPaymentChecks implements AutoCloseable {
     }
   }
 
-  /** Forgets them all. */
   @Override
   public void close() {
     closed = true;

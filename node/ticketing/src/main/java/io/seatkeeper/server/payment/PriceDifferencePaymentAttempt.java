@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * An attempt to pay the price difference of a changed order. Its string form holds all its state,
  * so any node can resume it.
  *
- * @param corrections how often the order had been corrected
- * @param payments how many payments it had besides its own
+ * @param corrections the order's number of corrections
+ * @param payments the order's number of payments besides the main one
  * @param amount in minor units
- * @param tried how many tries were declined before
+ * @param tried the number of earlier attempts that were declined
  */
 record PriceDifferencePaymentAttempt(int corrections, int payments, long amount, int tried) {
   private static final int PARTS = 4;
@@ -20,7 +20,7 @@ record PriceDifferencePaymentAttempt(int corrections, int payments, long amount,
         order.corrections().count(), order.corrections().payments().size(), order.owed(), tried);
   }
 
-  /** What a text says; null when it is none of ours. */
+  /** Returns null if the text is malformed. */
   static @Nullable PriceDifferencePaymentAttempt read(String text) {
     String[] parts = text.split("\\.", -1);
     if (parts.length != PARTS) {

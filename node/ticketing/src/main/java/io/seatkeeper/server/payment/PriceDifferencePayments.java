@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class PriceDifferencePayments {
   private static final Logger LOG = LoggerFactory.getLogger(PriceDifferencePayments.class);
 
-  /** Declined payments stay over, so that each try has a payment of its own. */
+  /** A declined payment is final, so each attempt has its own payment. */
   private static final int MAX_TRIES = 20;
 
   private static final int MAX_STEPS = 4;
@@ -44,7 +44,7 @@ final class PriceDifferencePayments {
     this.log = log;
   }
 
-  /** Pays what an order owes, or goes on with a payment of it that is under way. */
+  /** Pays the amount that an order owes, or resumes a payment in progress. */
   Standing pay(
       OrderName order,
       Ordered ordered,
@@ -73,7 +73,7 @@ final class PriceDifferencePayments {
     return new Declined();
   }
 
-  /** Goes on with a payment that somebody left half way, or of which its provider speaks. */
+  /** Resumes a payment that was interrupted, or that its provider reported. */
   Standing goOn(OrderName name, Ordered ordered, PaymentProvider provider)
       throws InterruptedException {
     PriceDifferencePaymentAttempt attempt = PriceDifferencePaymentAttempt.read(name.difference());
@@ -135,7 +135,7 @@ final class PriceDifferencePayments {
     return ordered != null && ordered.order().owed() == attempt.amount();
   }
 
-  /** What an order does not owe any more is to be returned then. */
+  /** Any amount that the order no longer owes becomes due for refund. */
   private void record(OrderName name, String payment, long amount, @Nullable RequestKey key)
       throws InterruptedException {
     Ordered ordered = orders.find(name);

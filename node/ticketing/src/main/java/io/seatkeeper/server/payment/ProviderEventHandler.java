@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderEventHandler.class);
 
-  /** How long a healthy payment may lag behind the provider's notification. */
+  /** The time by which a healthy payment may lag behind the provider's notification. */
   private static final long PATIENCE_MILLIS = 2_000;
 
   private final TimeSource time;

@@ -32,7 +32,6 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
     this(onDuty, shards, time::nanos);
   }
 
-  /** Starts listening, with a different clock. */
   ProviderPollTrigger(BooleanSupplier onDuty, ShardRouter shards, LongSupplier clockNanos) {
     this.onDuty = onDuty;
     this.clockNanos = clockNanos;

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * ended order is checked with backoff for a day, because a payment may still arrive for it.
  */
 final class ReconciliationSchedule extends LeaderOrderTracker {
-  /** Fourteen times the first wait, doubled each time, are a day. */
+  /** About a day, with a delay that doubles each time. */
   private static final int MAX_ASKS = 14;
 
-  /** With the usual first wait of five seconds, every eleven minutes in the end. */
+  /** Caps the backoff at eleven minutes, with the default first delay of five seconds. */
   private static final int MAX_DOUBLINGS = 7;
 
-  /** With these waits, one more day. */
+  /** About one more day, with this backoff. */
   private static final int MAX_SILENCES = 135;
 
   private static final long LOOKED_BACK_MILLIS = Duration.ofDays(1).toMillis();
@@ -51,7 +51,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     }
   }
 
-  /** Which orders come first when many are due. */
+  /** The priority of orders that are due, highest first. */
   enum Urgency {
     /** Its seats are booked, and not paid for yet. */
     CONFIRMED,
@@ -72,10 +72,11 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private record Ref(int event, String reference) {}
 
   /**
-   * An order to be looked after from a moment of this process' monotonic clock on.
+   * A scheduled check of an order.
    *
-   * @param asks questions about it that were answered
-   * @param silences those since then that were not
+   * @param asks the number of checks that got a response
+   * @param silences the number of checks since then that got none
+   * @param nanos the due time, on this process's monotonic clock
    */
   record Due(int event, String reference, OrderState state, int asks, int silences, long nanos)
       implements Comparable<Due> {
@@ -105,7 +106,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     return current.size();
   }
 
-  /** Takes out the order that has been due for longest; null when none is. */
+  /** Removes and returns the most overdue check; null if none is due. */
   @Nullable Due next(Urgency urgency) {
     PriorityBlockingQueue<Due> queue = Objects.requireNonNull(queues.get(urgency));
     long now = time.nanos();
@@ -122,7 +123,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     return null;
   }
 
-  /** The name of an order that is due; null when there is nothing to look after any more. */
+  /** Returns null if the order no longer needs reconciling. */
   @Nullable OrderName nameOf(Due due) {
     return shard.read(
         view -> {
@@ -134,7 +135,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         });
   }
 
-  /** Says when to ask about an order again, unless something has happened to it meanwhile. */
+  /** Schedules an order's next check, unless the order has changed in the meantime. */
   void heard(Due due, PaymentProcessor.Answer answer) {
     if (!due.equals(current.get(due.ref()))) {
       return;
@@ -196,7 +197,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     }
   }
 
-  /** How often whoever led before will have asked about an order that has ended. */
+  /** Estimates the number of checks that previous leaders made of an ended order. */
   private int asksBefore(OrderView order) {
     if (Urgency.of(order.state()) != Urgency.ENDED) {
       return 0;
@@ -214,7 +215,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         .toList();
   }
 
-  /** The first of an order's events that is still here: its changes are told of that one. */
+  /** The first of an order's events that still exists; its changes are reported under that one. */
   private static int eventOf(ShardView view, OrderView order) {
     for (int event : order.events()) {
       if (view.event(event) != null) {

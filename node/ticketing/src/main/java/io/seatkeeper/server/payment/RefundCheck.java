@@ -55,7 +55,7 @@ final class RefundCheck {
     }
   }
 
-  /** What the order has to hear of a refund; null for nothing. */
+  /** The step that records a refund's status on the order; null if none is needed. */
   private static @Nullable Step step(OrderView order, String payment, MadeRefund made) {
     boolean counted =
         order.refunds().stream().anyMatch(refund -> refund.refund().equals(made.refund()));
@@ -72,7 +72,7 @@ final class RefundCheck {
     return (event, reference) -> new RecordRefundFailure(event, reference, made.refund());
   }
 
-  /** A payment that was returned at once, because the order had another, is due like any other. */
+  /** Records a duplicate payment whose immediate refund failed, so that it becomes due. */
   private static @Nullable Step second(OrderView order, String payment) {
     boolean unknown =
         !order.payment().isEmpty()
@@ -84,7 +84,7 @@ final class RefundCheck {
         : null;
   }
 
-  /** Money that is due may have been under way, or somebody returned it at the provider's. */
+  /** Records a refund that was pending, or was made directly at the provider. */
   private static @Nullable Step returned(OrderView order, String payment, MadeRefund made) {
     long due = order.dueOf(payment);
     if (due == 0) {

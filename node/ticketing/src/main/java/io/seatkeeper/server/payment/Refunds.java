@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Refunds orders through the provider that took the payment. */
 final class Refunds {
-  /** Refunds after which somebody has to ask again. */
+  /** The maximum number of partial refunds in one request. */
   private static final int MAX_PARTS = 8;
 
   private final PaymentOrderAccess orders;
@@ -46,9 +46,10 @@ final class Refunds {
   }
 
   /**
-   * Returns all that is due of an order and that a provider can return.
+   * Refunds everything that is due on an order and that a provider can refund.
    *
-   * @throws ProblemException when there is nothing to return, or the provider does not do it
+   * @throws ProblemException if there is nothing to refund, or the provider does not make the
+   *     refund
    */
   void refund(OrderName name) throws InterruptedException {
     // Somebody may have recorded a refund of which this node has not heard yet.
@@ -106,7 +107,7 @@ final class Refunds {
     }
   }
 
-  /** The payment of which its provider is to return something first; empty for none. */
+  /** The first payment that the provider should refund; empty for none. */
   private static String returnable(OrderView order) {
     return Stream.concat(
             Stream.of(order.payment()),
@@ -130,7 +131,7 @@ final class Refunds {
     record(charge.name(), (event, order) -> new RecordRefund(event, order, refund));
   }
 
-  /** A refund whose record was lost is recorded first; then the rest is returned. */
+  /** First records any refund whose record was lost, then refunds the rest. */
   private void refundParts(OrderName name, Ordered first, PaymentProvider provider)
       throws InterruptedException {
     Ordered ordered = first;
@@ -167,8 +168,8 @@ final class Refunds {
   }
 
   /**
-   * The provider's reference of the refund of a charge's payment. It may have another payment of
-   * the order: not the one that is due.
+   * Returns the provider's reference for the refund. The provider may hold a different payment of
+   * the order than the one that is due.
    */
   private static String refundOf(Charge charge, Standing standing) {
     String due = charge.payment();

@@ -7,6 +7,5 @@ import io.seatkeeper.core.outcome.Outcome;
  */
 @FunctionalInterface
 interface RetryingOrderStepSubmitter {
-  /** Takes a step; a refusal is a value. */
   Outcome take(OrderName order, PaymentOrderAccess.Step step) throws InterruptedException;
 }

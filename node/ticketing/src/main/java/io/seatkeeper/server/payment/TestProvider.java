@@ -74,7 +74,6 @@ public final class TestProvider implements PaymentProvider {
     }
   }
 
-  /** A provider that has no payments yet. */
   public TestProvider() {
     this(TimeSource.SYSTEM);
   }
@@ -100,7 +99,6 @@ public final class TestProvider implements PaymentProvider {
     }
   }
 
-  /** One payment. */
   private static final class Account {
     private final CompletableFuture<Standing> decision;
     private final boolean saysTwice;

@@ -7,12 +7,10 @@ package io.seatkeeper.server.payment;
 public final class UnansweredException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** An unknown outcome, described in a sentence. */
   public UnansweredException(String message) {
     super(message);
   }
 
-  /** An unknown outcome and its cause. */
   public UnansweredException(String message, Throwable cause) {
     super(message, cause);
   }

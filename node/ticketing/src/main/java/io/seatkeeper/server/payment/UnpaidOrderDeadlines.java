@@ -53,7 +53,6 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
     waiting.clear();
   }
 
-  /** Learns what waits by now. */
   @Override
   void refresh() {
     super.refresh();
@@ -97,12 +96,11 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
     }
   }
 
-  /** The order that ends first; null when none waits. */
+  /** The order with the earliest deadline; null for none. */
   @Nullable Unpaid first() {
     return waiting.isEmpty() ? null : waiting.first();
   }
 
-  /** Nothing is to be done about an order any more. */
   void forget(Unpaid unpaid) {
     waiting.remove(unpaid);
   }

@@ -32,7 +32,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
 
   private static final String NAME = "unpaid-ender";
 
-  /** How often an idle log is asked for the time while an order awaits payment. */
+  /** The interval at which an idle log's time is advanced while an order awaits payment. */
   private static final long ASK_TIME_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final TimeSource time;

@@ -13,6 +13,6 @@ public interface Mirror {
    */
   void catchUp(Sql sql) throws SQLException;
 
-  /** Forgets the cursors: the database was reopened, and may lack earlier changes. */
+  /** Resets the cursors: the database was reopened, and may lack earlier changes. */
   void reset();
 }

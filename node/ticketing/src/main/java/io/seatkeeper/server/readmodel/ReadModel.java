@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A node's derived databases, in a folder of its data directory that can be deleted. */
 public final class ReadModel implements AutoCloseable {
-  /** The folder's name. */
   public static final String FOLDER = "read-model";
 
   /** Raise it when rows are derived differently although no schema changes. */
@@ -60,7 +59,7 @@ public final class ReadModel implements AutoCloseable {
   public void start(Scheduler scheduler, MetricRegistry metrics) {
     metrics.gauge(
         "read.model.ready",
-        "1 when the read model answers lists and searches",
+        "1 if the read model is ready to serve lists and searches",
         () -> databases.stream().allMatch(Database::isCurrent) ? 1 : 0);
     metrics.gauge(
         "read.model.bytes",
@@ -68,7 +67,7 @@ public final class ReadModel implements AutoCloseable {
         () -> databases.stream().mapToLong(Database::bytes).sum());
     metrics.gauge(
         "read.model.lag.seconds",
-        "Age of the newest state that all of the read model has indexed",
+        "Indexing lag of the slowest read model database",
         () -> databases.stream().mapToLong(Database::lagSeconds).max().orElse(0));
     refresh = PeriodicTask.every(scheduler, REFRESH_MILLIS, "read-model", this::refreshAll);
   }

@@ -58,7 +58,9 @@ public final class Sql implements AutoCloseable {
     }
   }
 
-  /** Sets what runs before each statement, such as a pause. Hold no lock during a statement. */
+  /**
+   * Sets a hook that runs before each statement, such as a pause. Hold no lock during a statement.
+   */
   public void setCheckpoint(Runnable beforeStatement) {
     checkpoint = beforeStatement;
   }
@@ -81,7 +83,6 @@ public final class Sql implements AutoCloseable {
     return number("SELECT last_insert_rowid()");
   }
 
-  /** The rows of a query. */
   public <T> List<T> list(String text, RowReader<T> reader, @Nullable Object... values)
       throws SQLException {
     List<T> rows = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class AccountErrorCounter {
   private static final Logger LOG = LoggerFactory.getLogger(AccountErrorCounter.class);
 
-  /** Every call may meet the same fault, and one line says it as well as a thousand. */
+  /** The minimum interval between log messages, because every call may fail in the same way. */
   private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** Anybody can invent a token, so a single order's proves nothing. */
@@ -36,12 +36,11 @@ final class AccountErrorCounter {
     this.toldNanos = new AtomicLong(time.nanos() - QUIET_NANOS);
   }
 
-  /** Whether the key is wrong, was replaced, or lacks a right: nothing was done then. */
+  /** Whether the key is wrong, was replaced or lacks a permission. Such a call had no effect. */
   static boolean isOfKey(StripeException e) {
     return e instanceof AuthenticationException;
   }
 
-  /** A call was refused because of the key. */
   void key(StripeException e) {
     tell(
         "Stripe rejects this node's key, so nobody can pay by card. Enter a valid key in the box"
@@ -68,7 +67,6 @@ final class AccountErrorCounter {
     }
   }
 
-  /** A payment could not even be begun. */
   void payment(InvalidRequestException e) {
     tell(
         "Stripe rejects a payment request as invalid, regardless of the buyer. "
@@ -79,7 +77,7 @@ final class AccountErrorCounter {
         e);
   }
 
-  /** A payment was not even asked for. */
+  /** Counts a payment that was not sent to Stripe, because its amount is invalid. */
   void price(OrderName order, String fault) {
     count.incrementAndGet();
     LOG.error("{} cannot be paid. {} Correct the prices.", order, fault);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class IdempotencyKeySequence {
   private static final int FAULT = 500;
 
-  /** So many keys at most are passed in one call; the next call goes on from there. */
+  /** The maximum number of keys that one call skips; the next call continues from there. */
   private static final int MAX_AT_ONCE = 50;
 
   private static final int MAX_REMEMBERED = 10_000;
@@ -26,9 +26,9 @@ final class IdempotencyKeySequence {
   private final Map<String, Place> places = new Latest();
 
   /**
-   * How far this node has come in a row.
+   * This node's position in a sequence.
    *
-   * @param sinceNanos when it heard first that something broke under the key
+   * @param sinceNanos the time at which it first saw a failure under the key
    */
   private record Place(int number, long sinceNanos) {}
 
@@ -52,9 +52,10 @@ final class IdempotencyKeySequence {
   }
 
   /**
-   * Asks under the first key of a row that is not broken.
+   * Sends a request under the sequence's first key that has not failed.
    *
-   * @param patienceNanos how long after a fault the next key may be taken: its effect may show late
+   * @param patienceNanos the delay between a failure and the next key: the failed call may take
+   *     effect late
    */
   <T> T ask(String name, long patienceNanos, Keyed<T> call)
       throws StripeException, InterruptedException {
@@ -96,7 +97,7 @@ final class IdempotencyKeySequence {
     return error != null && error.getLastResponse() != null && isRepeated(error.getLastResponse());
   }
 
-  /** Whether an answer is an earlier one, whatever has happened since. */
+  /** Whether a response is a replay of an earlier one, and so may be stale. */
   static boolean isRepeated(StripeResponse answer) {
     return answer.headers().firstValue("Idempotent-Replayed").isPresent();
   }

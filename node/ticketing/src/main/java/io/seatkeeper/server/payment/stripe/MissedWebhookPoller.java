@@ -24,12 +24,14 @@ import org.slf4j.LoggerFactory;
 final class MissedWebhookPoller {
   private static final Logger LOG = LoggerFactory.getLogger(MissedWebhookPoller.class);
 
-  /** After this time all are read again: what they ask for may have been impossible before. */
+  /**
+   * The interval at which all events are read again: handling one may have been impossible before.
+   */
   private static final long AGAIN_NANOS = Duration.ofDays(1).toNanos();
 
   private static final int MAX_PAGES = 100;
 
-  /** Few reads, and an alert in time when the key is refused. */
+  /** Long enough for few reads, and short enough to alert in time if the key is rejected. */
   private static final Duration WHEN_IDLE = Duration.ofMinutes(15);
 
   private final Scheduler scheduler;
@@ -56,7 +58,7 @@ final class MissedWebhookPoller {
     this.pollSchedule = new PollSchedule(every, WHEN_IDLE, lookout, time);
   }
 
-  /** Reads them now and again and again, until it is closed. */
+  /** Polls now and then periodically, until the handle is closed. */
   Listening start() {
     ScheduledTask task =
         scheduler.unstarted(pollSchedule::pollInterval, "stripe-events", this::run);
@@ -72,7 +74,7 @@ final class MissedWebhookPoller {
     }
   }
 
-  /** Reads the events of some types from where it was. */
+  /** Reads the events of some types, resuming after the last one handled. */
   private final class Reader {
     private final Collection<String> types;
     private final boolean undelivered;
@@ -84,7 +86,7 @@ final class MissedWebhookPoller {
       this.undelivered = undelivered;
     }
 
-    /** Whether nothing has to come again. */
+    /** Returns false if a retry is needed. */
     private boolean read() throws InterruptedException {
       try {
         if (time.nanos() - beganNanos > AGAIN_NANOS) {
@@ -109,7 +111,7 @@ final class MissedWebhookPoller {
       return false;
     }
 
-    /** Follows them up, the oldest first; those behind one that fails come again with it. */
+    /** Handles events, oldest first. Those after a failed one are retried with it. */
     private boolean follow(List<StripeFields> found) throws InterruptedException {
       boolean done = true;
       for (StripeFields event : found.reversed()) {
@@ -128,7 +130,7 @@ final class MissedWebhookPoller {
       return done;
     }
 
-    /** All that there are, the newest first. */
+    /** Returns all events, newest first. */
     private List<StripeFields> all() throws StripeException, InterruptedException {
       List<StripeFields> all = new ArrayList<>();
       StripeFields page;
@@ -142,7 +144,7 @@ final class MissedWebhookPoller {
       return all;
     }
 
-    /** Those behind the last one, the newest first. */
+    /** Returns the events after the last one handled, newest first. */
     private List<StripeFields> newer() throws StripeException, InterruptedException {
       List<StripeFields> all = new ArrayList<>();
       StripeFields page;

@@ -16,10 +16,10 @@ final class PaymentStatusCache {
   private final Map<OrderName, Known> known = new Latest();
 
   /**
-   * A payment.
+   * A cached payment.
    *
-   * @param payment Stripe's name for it
-   * @param standing null while an answer is owed, or the buyer may change it
+   * @param payment Stripe's ID
+   * @param standing null while a response is outstanding, or the buyer may change the status
    */
   record Known(String payment, @Nullable Standing standing) {}
 
@@ -42,7 +42,7 @@ final class PaymentStatusCache {
     known.put(order, new Known(payment, settled ? standing : null));
   }
 
-  /** Nobody knows how it stands: the next who asks has to ask Stripe. */
+  /** Marks the status as unknown, so that the next lookup queries Stripe. */
   synchronized void doubt(OrderName order, String payment) {
     known.put(order, new Known(payment, null));
   }

@@ -26,10 +26,10 @@ final class PollSchedule {
   private Duration retryDelay = Duration.ZERO;
 
   /**
-   * Rounds of which the first is due at once.
+   * Creates a schedule whose first poll is due immediately.
    *
-   * @param every how long after one the next is, while payments are begun
-   * @param whenIdle the same when none are
+   * @param every the interval while payments are being started
+   * @param whenIdle the interval otherwise
    */
   PollSchedule(Duration every, Duration whenIdle, Supplier<Lookout> lookout, TimeSource time) {
     this.time = time;
@@ -38,7 +38,7 @@ final class PollSchedule {
     this.lookout = lookout;
   }
 
-  /** Begins a round if one is due. */
+  /** Begins a poll if one is due. */
   boolean tryBegin() {
     if (!isDue()) {
       return false;
@@ -48,7 +48,7 @@ final class PollSchedule {
     return true;
   }
 
-  /** How often to check whether a round is due. */
+  /** The interval at which to check whether a poll is due. */
   Duration pollInterval() {
     return shorter(every, RETRIES.first());
   }
@@ -68,7 +68,7 @@ final class PollSchedule {
     return !asked || time.nanos() - askedNanos >= pause.toNanos();
   }
 
-  /** Says whether all went well, or the same is to be asked soon. */
+  /** Records a poll's result. A failed poll is retried with backoff. */
   void ended(boolean well) {
     faults = well ? 0 : faults + 1;
     retryDelay = RETRIES.delay(faults);

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class StaleAuthorisationSweep {
   private static final Logger LOG = LoggerFactory.getLogger(StaleAuthorisationSweep.class);
 
-  /** What is reserved is free again after some days by itself. */
+  /** Long, because an authorisation expires by itself after a few days. */
   private static final Duration WHEN_IDLE = Duration.ofHours(1);
 
   /** A search may find a payment hours late. */
@@ -55,7 +55,7 @@ final class StaleAuthorisationSweep {
     this.nextListNanos = time.nanos();
   }
 
-  /** Tells a listener of orders whose money is reserved, until it is closed. */
+  /** Reports orders with an uncaptured authorisation to a listener, until the handle is closed. */
   Listening tell(Consumer<OrderName> listener) {
     PollSchedule pollSchedule = new PollSchedule(every, WHEN_IDLE, lookout, time);
     long firstNanos = time.nanos() + every.toNanos();

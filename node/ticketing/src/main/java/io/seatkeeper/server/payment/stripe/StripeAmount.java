@@ -9,7 +9,7 @@ final class StripeAmount {
   private static final int HUNDRED = 100;
   private static final int TEN = 10;
 
-  /** Cards are taken for amounts of twelve digits: a rupiah or a som is worth little. */
+  /** Card payments may have twelve digits, for currencies such as the rupiah. */
   private static final long MOST = 999_999_999_999L;
 
   /** Without decimals in ISO 4217, with two at Stripe. */
@@ -21,7 +21,7 @@ final class StripeAmount {
   /** Of three decimals the last one must be zero. */
   private static final Set<String> OF_TENS = Set.of("BHD", "JOD", "KWD", "OMR", "TND");
 
-  /** The least that can be paid, in Stripe's units; elsewhere 1. */
+  /** The minimum amounts, in Stripe's units; 1 for other currencies. */
   private static final Map<String, Long> LEAST =
       Map.ofEntries(
           Map.entry("USD", 50L),
@@ -52,27 +52,25 @@ final class StripeAmount {
 
   private StripeAmount() {}
 
-  /** An amount of a currency's minor units, in Stripe's. */
   static long of(String currency, long minorUnits) {
     return WITH_DECIMALS.contains(currency)
         ? minorUnits * HUNDRED
         : WHOLE.contains(currency) ? minorUnits / HUNDRED : minorUnits;
   }
 
-  /** An amount in Stripe's units, in the currency's minor ones. */
   static long minorUnits(String currency, long stripes) {
     return WITH_DECIMALS.contains(currency)
         ? stripes / HUNDRED
         : WHOLE.contains(currency) ? stripes * HUNDRED : stripes;
   }
 
-  /** Whether Stripe can return exactly so many minor units. */
+  /** Whether Stripe can refund exactly this amount. */
   static boolean canReturn(String currency, long minorUnits) {
     return !(WHOLE.contains(currency) && minorUnits % HUNDRED != 0)
         && !(OF_TENS.contains(currency) && minorUnits % TEN != 0);
   }
 
-  /** Why Stripe cannot take an amount of minor units; null when it can. */
+  /** Returns the reason why Stripe cannot charge an amount; null if it can. */
   static @Nullable String fault(String currency, long minorUnits) {
     if (WHOLE.contains(currency) && minorUnits % HUNDRED != 0) {
       return "Stripe only accepts whole amounts in " + currency + ", fees included.";

@@ -69,7 +69,7 @@ final class StripeApiClient {
   private static final int BUSY = 409;
   private static final String LOCKED = "lock_timeout";
 
-  /** A refund whose call broke may show only after a while. */
+  /** A refund whose call failed may take this long to appear. */
   private static final long REFUND_SHOWS_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final String WAITING = "status:'requires_capture'";
@@ -84,7 +84,7 @@ final class StripeApiClient {
   private final AccountErrorCounter counter;
   private final IdempotencyKeySequence keys;
 
-  /** Stripe counts each of them for itself. */
+  /** The kinds of call that Stripe rate-limits separately. */
   private enum Kind {
     CREATE,
     CONFIRM,
@@ -99,10 +99,9 @@ final class StripeApiClient {
   /** The calls that every payment needs once. */
   private static final List<Kind> OF_A_PAYMENT = List.of(Kind.CREATE, Kind.CONFIRM, Kind.CAPTURE);
 
-  /** Of so much, nobody can say whether it is a backlog. */
+  /** A shorter wait does not count as a backlog. */
   private static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A call that may be refused. */
   @FunctionalInterface
   private interface Call<T> {
     T now() throws StripeException;
@@ -133,7 +132,7 @@ final class StripeApiClient {
     }
   }
 
-  /** Waits for its turn, and comes again when Stripe had too much to do: nothing happened then. */
+  /** Makes a rate-limited call, and retries if Stripe was busy: such a call had no effect. */
   private <T> T ask(Kind kind, Call<T> call) throws StripeException, InterruptedException {
     StripeRateLimiter limiter = Objects.requireNonNull(paces.get(kind));
     for (int tried = 1; true; tried++) {
@@ -182,14 +181,14 @@ final class StripeApiClient {
     return e.getStatusCode();
   }
 
-  /** How long a new payment would wait for its turns. */
+  /** The time that a new payment would wait for the rate limiters. */
   long waitMillis() {
     return Math.max(waitMillis(Kind.CREATE), waitMillis(Kind.CONFIRM));
   }
 
   /**
-   * How long after one payment the next may begin. Calls that wait come first: the money of booked
-   * places is not taken later because others want to pay.
+   * The minimum interval between the starts of two payments. Waiting calls go first, so that new
+   * payments do not delay captures for booked seats.
    */
   Duration pace() {
     long nanos = 0;
@@ -206,9 +205,9 @@ final class StripeApiClient {
   }
 
   /**
-   * The order's payment, made by this call or by an earlier one. What is sent depends on the order
-   * alone and never changes with a release: Stripe refuses another body under the same key. One
-   * that was made although the call broke has no card, and nobody can pay it.
+   * Returns the order's payment, created by this call or an earlier one. The request depends only
+   * on the order and must never change between releases: Stripe rejects a different body under the
+   * same key. A payment that a failed call created has no card, so nobody can pay it.
    */
   PaymentIntent make(Charge charge) throws StripeException, InterruptedException {
     PaymentIntentCreateParams.Builder params =
@@ -237,7 +236,7 @@ final class StripeApiClient {
     return ask(Kind.READ, () -> intents.retrieve(payment));
   }
 
-  /** Pays with what the buyer's page made of the card: a token, which also knows the way back. */
+  /** Confirms a payment with the page's confirmation token, which includes the return URL. */
   PaymentIntent confirm(String payment, String token) throws StripeException, InterruptedException {
     PaymentIntentConfirmParams params =
         PaymentIntentConfirmParams.builder().setConfirmationToken(token).build();
@@ -263,12 +262,12 @@ final class StripeApiClient {
     return ask(Kind.READ, () -> refunds.list(params)).getData();
   }
 
-  /** Returns all that is left of a payment: Stripe refuses to do that twice. */
+  /** Refunds the remainder of a payment. Stripe rejects a second such refund. */
   Refund refund(String payment, String key) throws StripeException, InterruptedException {
     return refund(RefundCreateParams.builder().setPaymentIntent(payment).build(), key, 0);
   }
 
-  /** Returns a part of a payment; to be called when the payment's refunds have been looked at. */
+  /** Refunds part of a payment. The caller must check the existing refunds first. */
   Refund refund(String payment, long amount, String key)
       throws StripeException, InterruptedException {
     RefundCreateParams params =
@@ -283,16 +282,16 @@ final class StripeApiClient {
   }
 
   /**
-   * All payments of the account whose money is reserved, and not taken: other shops may have some,
-   * too. The latest may be missing for a while.
+   * Returns the account's uncaptured payments, including other shops'. The latest may be missing
+   * for a while.
    */
   List<PaymentIntent> reserved() throws StripeException, InterruptedException {
     return search(WAITING);
   }
 
   /**
-   * What was paid since a time for changed orders. Nobody looks after those orders: a node that
-   * died before it recorded the money has left it unknown.
+   * Returns the captured price differences since a time. Nothing else reconciles those orders if a
+   * node dies before it records the payment.
    */
   List<PaymentIntent> differencesTaken(Instant since) throws StripeException, InterruptedException {
     return search(DIFFERENCES_TAKEN + since.getEpochSecond());
@@ -313,11 +312,11 @@ final class StripeApiClient {
   }
 
   /**
-   * A page of events, the newest first, as they were written; there are none older than 30 days.
+   * Returns a page of raw events, newest first. Stripe keeps them for 30 days.
    *
-   * @param undelivered whether only those are wanted that a webhook did not take
-   * @param after only newer ones than this; empty for the newest of all
-   * @param before only older ones than this; empty otherwise
+   * @param undelivered whether to list only events that no webhook accepted
+   * @param after list only events newer than this one; empty for the newest
+   * @param before list only events older than this one; empty for no limit
    */
   StripeFields events(Collection<String> types, boolean undelivered, String after, String before)
       throws StripeException, InterruptedException {
@@ -346,7 +345,6 @@ final class StripeApiClient {
     return all(after -> () -> intents.list(params.setStartingAfter(after).build()));
   }
 
-  /** All refunds that were created since a time. */
   List<Refund> refundsSince(Instant since) throws StripeException, InterruptedException {
     RefundListParams.Builder params =
         RefundListParams.builder()

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * lost, so each is only a hint to check, and a final status stays final.
  */
 final class StripeEvents {
-  /** What happens with each payment. */
+  /** The event types that every payment causes. */
   static final Set<String> OF_PAYMENTS =
       Set.of(
           "payment_intent.amount_capturable_updated",
@@ -39,7 +39,7 @@ final class StripeEvents {
           "payment_intent.canceled",
           "payment_intent.payment_failed");
 
-  /** What happens seldom, and nobody would find out otherwise. */
+  /** The event types of refunds and disputes: rare, and not detected in any other way. */
   static final Set<String> RARE =
       Set.of(
           "refund.created",
@@ -59,7 +59,7 @@ final class StripeEvents {
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
   private final Semaphore slots = new Semaphore(MAX_AT_ONCE);
 
-  /** The orders of payments that events named. */
+  /** Caches orders by payment ID. */
   private final Map<String, OrderName> orders = Collections.synchronizedMap(new Latest());
 
   private static final class Latest extends LinkedHashMap<String, OrderName> {
@@ -82,9 +82,7 @@ final class StripeEvents {
     return () -> listeners.remove(news);
   }
 
-  /**
-   * Takes an event and returns at once. What is lost here is found by {@link MissedWebhookPoller}.
-   */
+  /** Handles an event in the background. {@link MissedWebhookPoller} finds any that are dropped. */
   void take(StripeFields event) {
     if (!slots.tryAcquire()) {
       return;
@@ -108,7 +106,7 @@ final class StripeEvents {
             });
   }
 
-  /** Follows an event up; an exception says that it has to come again. */
+  /** Handles an event. An exception means that it must be retried. */
   void follow(StripeFields event) throws StripeException, InterruptedException {
     String type = event.text("type");
     StripeFields about = event.in("data").in("object");
@@ -162,14 +160,14 @@ final class StripeEvents {
     return !(standing == null || standing instanceof Authorised);
   }
 
-  /** Null for what is not ours: other shops may use the account, too. */
+  /** Returns null for a payment of another shop that uses the same account. */
   private static @Nullable OrderName orderOf(StripeFields metadata) {
     String event = metadata.text(StripeApiClient.EVENT);
     String order = metadata.text(StripeApiClient.ORDER);
     return event.isEmpty() || order.isEmpty() ? null : new OrderName(event, order);
   }
 
-  /** Other changes of a refund are many, and say nothing of the money. */
+  /** Ignores a refund's many other updates, which move no money. */
   private static boolean hasEnded(StripeFields event) {
     StripeFields data = event.in("data");
     boolean changed =
@@ -238,7 +236,7 @@ final class StripeEvents {
     return number == null ? 0 : number;
   }
 
-  /** An inquiry that ends takes no money. A new word is for people to look at. */
+  /** A closed inquiry costs nothing. An unknown status counts as open, so that staff review it. */
   private static Dispute.State state(String status) {
     return switch (status) {
       case "under_review", "warning_under_review" -> Dispute.State.ANSWERED;

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 record StripeFields(Map<?, ?> fields) {
   /**
-   * Reads a text.
+   * Parses a JSON object.
    *
-   * @throws IllegalArgumentException when it is no JSON object
+   * @throws IllegalArgumentException if the text is not one
    */
   static StripeFields of(byte[] text) {
     try {
@@ -33,7 +33,7 @@ record StripeFields(Map<?, ?> fields) {
     return fields.get(name) instanceof String text ? text : "";
   }
 
-  /** The reference of an object that may be there in whole instead. */
+  /** The ID in a field that holds either an ID or the expanded object. */
   String reference(String name) {
     return has(name) && text(name).isEmpty() ? in(name).text("id") : text(name);
   }
@@ -47,7 +47,7 @@ record StripeFields(Map<?, ?> fields) {
     return Boolean.TRUE.equals(fields.get(name));
   }
 
-  /** The object in a field; one without fields where there is none. */
+  /** The object in a field; an empty one if it is absent. */
   StripeFields in(String name) {
     return new StripeFields(fields.get(name) instanceof Map<?, ?> inner ? inner : Map.of());
   }

@@ -54,7 +54,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private static final long PATIENCE_MILLIS = 5_000;
 
-  /** A bank may take that long: nobody is to be asked for money when the places are gone. */
+  /** A bank may take this long, and no buyer should be charged after the seats are gone. */
   private static final long LEAST_MILLIS = 8_000;
 
   private static final long HURRY_MILLIS = 180_000;
@@ -79,12 +79,10 @@ public final class StripeProvider implements PaymentProvider {
   private final List<String> signing;
   private volatile Lookout lookout = Lookout.ALWAYS;
 
-  /** A provider with an account's keys. */
   public StripeProvider(StripeSettings settings, Scheduler scheduler) {
     this(settings, scheduler, new PaymentClock(scheduler.time(), 1));
   }
 
-  /** The same by another clock. */
   public StripeProvider(StripeSettings settings, Scheduler scheduler, PaymentClock clock) {
     this.time = scheduler.time();
     this.counter = new AccountErrorCounter(time);
@@ -103,7 +101,8 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   /**
-   * How a node handles payments with an account; without one, only test workspaces have a provider.
+   * Returns a node's payment settings for an account. Without one, only test workspaces have a
+   * provider.
    */
   public static PaymentSettings settings(@Nullable StripeSettings settings, Scheduler scheduler) {
     if (settings == null) {
@@ -118,7 +117,7 @@ public final class StripeProvider implements PaymentProvider {
     return PaymentSettings.with(providers).answeredWithin(StripeApiClient.ANSWER);
   }
 
-  /** A provider with the keys that the owner has given. */
+  /** Creates a provider for keys that the owner entered at run time. */
   public static ProviderChoice.Chosen chosen(StripeSettings settings, Scheduler scheduler) {
     return new ProviderChoice.Chosen(
         new StripeProvider(settings, scheduler), StripeApiClient.ANSWER);
@@ -137,13 +136,12 @@ public final class StripeProvider implements PaymentProvider {
     return StripeAmount.fault(currency, amount);
   }
 
-  /** What a call of Stripe is about. */
   @FunctionalInterface
   private interface Asked<T> {
     T now() throws StripeException, InterruptedException;
   }
 
-  /** Whatever goes wrong leaves the payment unknown, and the next who asks has to ask Stripe. */
+  /** Runs a call. Any Stripe error invalidates the cached status. */
   private <T> T ask(Charge charge, Asked<T> asked) throws InterruptedException {
     if (charge.mode() != mode) {
       throw new IllegalArgumentException(
@@ -162,7 +160,9 @@ public final class StripeProvider implements PaymentProvider {
     }
   }
 
-  /** The same for what somebody waits for: with a wrong key it is not done, now or in a minute. */
+  /**
+   * Runs a call that a user waits for. A wrong key is a definite rejection, not an unknown outcome.
+   */
   private <T> T order(Charge charge, Asked<T> asked) throws InterruptedException {
     return ask(
         charge,
@@ -228,8 +228,8 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   /**
-   * How long a line a buyer joins: a call that is given up takes its turn all the same. Others come
-   * again in a second, and those whose order ends soon get in before them.
+   * The longest rate-limit backlog that a buyer joins: an abandoned call still uses its slot. Other
+   * buyers retry in a second, and orders that expire soon get in first.
    */
   private static long patienceMillis(Charge charge) {
     return charge.remainingMillis() < HURRY_MILLIS ? 2 * PATIENCE_MILLIS : PATIENCE_MILLIS;
@@ -265,7 +265,7 @@ public final class StripeProvider implements PaymentProvider {
     }
   }
 
-  /** A declined payment is ended: whoever has its secret could pay it hours later. */
+  /** Cancels a declined payment: anyone with its secret could otherwise pay it hours later. */
   private Standing decline(Charge charge, String payment)
       throws StripeException, InterruptedException {
     Standing after = end(charge, payment);
@@ -285,7 +285,7 @@ public final class StripeProvider implements PaymentProvider {
     }
   }
 
-  /** Stripe refuses a step that is late, and says with it how the payment stands. */
+  /** Stripe rejects a step that comes too late, and includes the payment's state in the error. */
   private PaymentIntent intentOf(InvalidRequestException late, String payment)
       throws StripeException, InterruptedException {
     PaymentIntent now = intentIn(late);
@@ -346,7 +346,9 @@ public final class StripeProvider implements PaymentProvider {
     return payment.isEmpty() ? new Unknown() : ask(charge, () -> end(charge, payment));
   }
 
-  /** The order's own payment by us: it may have another, which the shop took. */
+  /**
+   * Returns Stripe's ID of the order's payment; empty if there is none, or the shop collected it.
+   */
   private String paymentOf(Charge charge) {
     Known its = known.of(charge.name());
     if (its != null && !its.payment().isEmpty()) {
@@ -409,7 +411,7 @@ public final class StripeProvider implements PaymentProvider {
     return known.of(charge.name()) != null;
   }
 
-  /** The name of a payment is a part of its secret. */
+  /** A payment's client secret begins with its ID. */
   @Override
   public void hearOfApproval(Charge charge, String approval) throws InterruptedException {
     if (isBegun(charge) || !approval.matches(SECRET)) {

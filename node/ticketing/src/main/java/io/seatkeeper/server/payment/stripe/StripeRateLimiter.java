@@ -9,18 +9,20 @@ import java.util.concurrent.TimeUnit;
  * last accepted, and speeds up slightly when nothing was rejected.
  */
 final class StripeRateLimiter {
-  /** Of all calls that are allowed: at the very limit, some would be refused by chance. */
+  /**
+   * The share of the limit that is used: at the very limit, some calls would be rejected by chance.
+   */
   private static final double MAX_SHARE = 0.96;
 
   private static final double LEAST_SHARE = 0.05;
 
-  /** The share of all calls that is tried more after a while without a refusal. */
+  /** The rate increase after a window without rejections, as a share of the maximum. */
   private static final double FASTER = 0.03;
 
-  /** Not even half as fast at once: a while may be bad by chance. */
+  /** The rate at most halves in one step, because a window may be bad by chance. */
   private static final double SLOWEST = 0.5;
 
-  /** A while has so many calls at least, and lasts a second at least. */
+  /** A window has at least this many calls, and lasts at least a second. */
   private static final int LEAST_CALLS = 10;
 
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -33,7 +35,6 @@ final class StripeRateLimiter {
   private int answered;
   private int refused;
 
-  /** So many calls a second at the most. */
   StripeRateLimiter(int callsPerSecond, PaymentClock clock) {
     this.most = MAX_SHARE * callsPerSecond;
     this.clock = clock;
@@ -42,7 +43,7 @@ final class StripeRateLimiter {
     this.whileNanos = nextNanos;
   }
 
-  /** Waits for one's turn, in the order of coming. */
+  /** Waits for a slot, in order of arrival. */
   void await() throws InterruptedException {
     clock.pause(turn());
   }
@@ -54,17 +55,16 @@ final class StripeRateLimiter {
     return mine - now;
   }
 
-  /** How long somebody would wait who comes now. */
+  /** The wait for a call that arrives now. */
   synchronized long waitMillis() {
     return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextNanos - clock.nanos()));
   }
 
-  /** How long after one call the next comes. */
   synchronized long everyNanos() {
     return (long) (SECOND_NANOS / perSecond);
   }
 
-  /** A call came back: refused because there were too many, or not. */
+  /** Records whether a call was rate-limited, and adjusts the rate at the end of a window. */
   synchronized void learn(boolean tooMany) {
     answered++;
     refused += tooMany ? 1 : 0;

@@ -19,7 +19,9 @@ final class StripeRefunds {
     this.client = client;
   }
 
-  /** Returns all that is left of a payment; null until all of it is with the buyer. */
+  /**
+   * Refunds the remainder of a payment. Returns the refund's ID; null while any refund is pending.
+   */
   @Nullable String whole(Charge charge, PaymentIntent intent)
       throws StripeException, InterruptedException {
     List<Refund> all = client.refunds(intent.getId());
@@ -36,7 +38,7 @@ final class StripeRefunds {
         : null;
   }
 
-  /** Returns a part, unless there is a refund that the order does not know. */
+  /** Refunds part of a payment, or returns an existing refund that the order does not know. */
   PartRefund part(Charge charge, long amount, Set<String> known)
       throws StripeException, InterruptedException {
     List<Refund> before = client.refunds(charge.payment());
@@ -55,7 +57,6 @@ final class StripeRefunds {
         is(refund, "succeeded"));
   }
 
-  /** All refunds of a payment as they stand. */
   List<MadeRefund> all(String payment, String currency)
       throws StripeException, InterruptedException {
     return client.refunds(payment).stream().map(refund -> made(refund, currency)).toList();

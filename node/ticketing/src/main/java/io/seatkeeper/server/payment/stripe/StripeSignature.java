@@ -23,10 +23,10 @@ final class StripeSignature {
   private StripeSignature() {}
 
   /**
-   * What is wrong with a signature, in a sentence; null when one of the secrets has made it.
+   * Returns a sentence that says why a signature is invalid; null if it matches one of the secrets.
    *
-   * @param header such as {@code t=1790000000,v1=5257…}; several signatures are possible
-   * @param body as it came: the same text written otherwise has another signature
+   * @param header such as {@code t=1790000000,v1=5257…}; may hold several signatures
+   * @param body the raw bytes: reformatted JSON has a different signature
    */
   static @Nullable String fault(
       @Nullable String header, byte[] body, List<String> secrets, long nowSeconds) {

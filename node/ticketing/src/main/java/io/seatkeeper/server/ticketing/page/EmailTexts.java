@@ -12,7 +12,7 @@ public final class EmailTexts {
   private final PageTexts texts;
   private final String language;
 
-  /** Words in a language that the pages have; in English for others. */
+  /** Falls back to English for an unsupported language. */
   public EmailTexts(PageTexts texts, String language) {
     this.texts = texts;
     this.language = Languages.orDefault(language);
@@ -26,7 +26,6 @@ public final class EmailTexts {
     return text("mail.resoldSubject").replace("{event}", event);
   }
 
-  /** That tickets offered for return were resold. */
   public String resold(String order) {
     return text("mail.resold").replace("{order}", order);
   }
@@ -35,7 +34,6 @@ public final class EmailTexts {
     return language;
   }
 
-  /** The words of tickets in the same language. */
   public TicketTexts ofTickets() {
     return new TicketTexts(texts, language);
   }
@@ -52,7 +50,6 @@ public final class EmailTexts {
     return text("mail.tickets").replace("{order}", order);
   }
 
-  /** That the paper is attached. */
   public String attached() {
     return text("mail.attached");
   }
@@ -61,12 +58,10 @@ public final class EmailTexts {
     return text("mail.open");
   }
 
-  /** What the link to the receipt is called. */
   public String receipt() {
     return text("mail.receipt");
   }
 
-  /** That each person's ticket has a link. */
   public String each() {
     return text("mail.each");
   }
@@ -75,7 +70,6 @@ public final class EmailTexts {
     return text("mail.confirmSubject").replace("{event}", event);
   }
 
-  /** That tickets come once somebody has pressed a button. */
   public String confirm() {
     return text("mail.confirm");
   }
@@ -84,7 +78,6 @@ public final class EmailTexts {
     return text("mail.confirmOpen");
   }
 
-  /** What to do who has ordered nothing. */
   public String confirmNot() {
     return text("mail.confirmNot");
   }
@@ -105,7 +98,7 @@ public final class EmailTexts {
     return text("mail.calledOff").replace("{order}", order);
   }
 
-  /** That one of several shows of an order does not take place. */
+  /** The notice that one of an order's several events is cancelled. */
   public String calledOffPart() {
     return text("mail.calledOffPart");
   }
@@ -114,13 +107,13 @@ public final class EmailTexts {
     return text("mail.reservedSubject").replace("{event}", event);
   }
 
-  /** What comes before the places of an order that is to be paid later. */
+  /** The introduction to the seats of an order that is to be paid later. */
   public String reserved(String order, boolean changed) {
     return (changed ? text("mail.reservationChanged") : text("mail.reserved"))
         .replace("{order}", order);
   }
 
-  /** What a line of the payment instructions is called, such as {@code iban}. */
+  /** The label of a payment instruction, such as {@code iban}. */
   public String paymentDetail(String name) {
     return text("order.pay." + name);
   }
@@ -137,7 +130,7 @@ public final class EmailTexts {
     return text("mail.refundByTransfer");
   }
 
-  /** What happens if the money of a transfer, or at the counter, does not come in time. */
+  /** The consequence of missing the deadline for a transfer or counter payment. */
   public String paymentHint(String way) {
     return text(way.equals("transfer") ? "order.transferHint" : "order.counterHint");
   }
@@ -158,7 +151,7 @@ public final class EmailTexts {
     return text("mail.doNotPay");
   }
 
-  /** That money has gone back already, in minor units. */
+  /** The notice of an earlier refund, whose amount is in minor units. */
   public String refundedEarlier(long amount, String currency, int digits) {
     return text("mail.refundedEarlier").replace("{amount}", amount(amount, currency, digits));
   }
@@ -171,35 +164,25 @@ public final class EmailTexts {
     return text("mail.refundedSubject").replace("{event}", event);
   }
 
-  /** What comes before the amount that goes back without any change of places. */
   public String refunded(String order) {
     return text("mail.refunded").replace("{order}", order);
   }
 
-  /** What comes before the places that an order has by now. */
   public String updated(String order) {
     return text("mail.updated").replace("{order}", order);
   }
 
-  /**
-   * That money goes back.
-   *
-   * @param amount in minor units
-   */
+  /** The notice of a refund, whose amount is in minor units. */
   public String money(long amount, String currency, int digits) {
     return text("mail.money").replace("{amount}", amount(amount, currency, digits));
   }
 
-  /**
-   * That something is still to be paid.
-   *
-   * @param amount in minor units
-   */
+  /** The notice of an outstanding amount, in minor units. */
   public String owed(long amount, String currency, int digits) {
     return text("mail.owed").replace("{amount}", amount(amount, currency, digits));
   }
 
-  /** An amount in minor units, as people of the language write it. */
+  /** Formats an amount given in minor units. */
   public String amount(long amount, String currency, int digits) {
     return ofTickets().amount(amount, currency, digits);
   }
@@ -218,7 +201,6 @@ public final class EmailTexts {
         .replace("{was}", ofTickets().starts(was, zone));
   }
 
-  /** What comes before the shows of an order that have not changed. */
   public String unchanged() {
     return text("mail.unchanged");
   }
@@ -235,7 +217,6 @@ public final class EmailTexts {
     return text("mail.lineSubject").replace("{event}", event);
   }
 
-  /** What the link of somebody is for who has registered for a line. */
   public String line(String event) {
     return text("mail.line").replace("{event}", event);
   }
@@ -244,7 +225,6 @@ public final class EmailTexts {
     return text("mail.lineOpen");
   }
 
-  /** What to do who has not registered. */
   public String lineNot() {
     return text("mail.lineNot");
   }
@@ -253,7 +233,6 @@ public final class EmailTexts {
     return text("mail.testSubject");
   }
 
-  /** That mail works. */
   public String test() {
     return text("mail.test");
   }
@@ -262,22 +241,19 @@ public final class EmailTexts {
     return text("mail.ordersSubject");
   }
 
-  /** That the links to all orders follow. */
   public String orders() {
     return text("mail.orders");
   }
 
-  /** What to do who has not asked for them. */
   public String ordersNot() {
     return text("mail.ordersNot");
   }
 
-  /** What the link to one order of several is called. */
   public String order(String event, String order) {
     return text("mail.order").replace("{event}", event).replace("{order}", order);
   }
 
-  /** A place as people say it; empty parts are left out. */
+  /** Empty parts are left out. */
   public String place(String kind, String section, String row, String seat) {
     TicketTexts ticketTexts = ofTickets();
     return Stream.of(
@@ -302,7 +278,6 @@ public final class EmailTexts {
     return text("common.legal." + name);
   }
 
-  /** Why the recipient gets the organiser's message. */
   public String messageReason(String event) {
     return text("mail.messageReason").replace("{event}", event);
   }

@@ -15,10 +15,10 @@ final class EventCalendarFeeds {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** A line of a calendar has at most 75 bytes; what is longer goes on behind a space. */
+  /** Longer lines are folded: they continue after a space. */
   private static final int LINE_BYTES = 75;
 
-  /** As long as a show lasts whose end nobody told. */
+  /** The duration of an event without an end time. */
   private static final Duration LASTS = Duration.ofHours(2);
 
   private EventCalendarFeeds() {}
@@ -55,7 +55,7 @@ final class EventCalendarFeeds {
     return show.sale() == PublicEventListing.Sale.CALLED_OFF;
   }
 
-  /** Calendars take what they know for newer than what has a smaller one. */
+  /** The revision number: calendars ignore an entry with a lower one than they already have. */
   private static String sequence(PublicEventListing show) {
     return Long.toString(Duration.between(show.created(), show.changed()).toSeconds());
   }
@@ -132,7 +132,7 @@ final class EventCalendarFeeds {
             xml((isCalledOff(show) ? texts.sale(show) + ". " : "") + when + show.place().whole()));
   }
 
-  /** What XML cannot carry at all is left out. */
+  /** Also replaces the control characters that XML cannot represent. */
   private static String xml(String text) {
     return PageDocument.escape(text.replaceAll("[\\p{Cntrl}&&[^\\t\\n]]", " "));
   }

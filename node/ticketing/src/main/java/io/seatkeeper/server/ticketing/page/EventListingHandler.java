@@ -38,7 +38,6 @@ final class EventListingHandler {
     this.page = new EventListingPage(edited);
   }
 
-  /** Whether a path is one of these pages. */
   static boolean has(String path) {
     return path.equals(LIST) || path.equals(CALENDAR) || path.equals(FEED) || isOne(path);
   }
@@ -90,7 +89,7 @@ final class EventListingHandler {
         });
   }
 
-  /** Goes on with the show of an event, or with null when nothing is told of it. */
+  /** Passes an event's listing to a callback; null if it has none. */
   void of(String event, Consumer<@Nullable PublicEventListing> then) {
     with(
         shows ->
@@ -111,7 +110,7 @@ final class EventListingHandler {
                     : shows.getFirst().legal().html(texts, VisitorLanguage.of(request))));
   }
 
-  /** What search engines and shared links find in the head of an event's page. */
+  /** The metadata for search engines and link previews in the head of an event's page. */
   String head(HttpServerRequest request, @Nullable PublicEventListing show) {
     String origin = OwnOrigin.of(request);
     EventListingTexts showTexts = new EventListingTexts(texts, VisitorLanguage.of(request));

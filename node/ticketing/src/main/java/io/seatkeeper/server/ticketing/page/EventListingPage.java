@@ -164,7 +164,7 @@ final class EventListingPage {
     return text.isEmpty() ? "" : "<span>" + PageDocument.escape(text) + "</span>";
   }
 
-  /** Where a show's tickets are; keys are safe in paths. */
+  /** The path of an event's page. Event keys need no escaping. */
   static String path(PublicEventListing show) {
     return "/e/" + show.event();
   }

@@ -43,7 +43,7 @@ record EventListingQuery(String search, int page) {
             .toList();
   }
 
-  /** The same, on the last page if it asks for one beyond the end. */
+  /** Returns this query, moved to the last page if it is beyond the end. */
   EventListingQuery within(int events) {
     return new EventListingQuery(search, Math.min(page, pages(events)));
   }

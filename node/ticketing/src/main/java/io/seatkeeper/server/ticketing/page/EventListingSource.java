@@ -7,9 +7,8 @@ import java.util.concurrent.CompletionStage;
 /** Supplies the events that the pages list. Must not block, and never fails. */
 @FunctionalInterface
 public interface EventListingSource {
-  /** Knows of no show. */
   EventListingSource NONE = () -> CompletableFuture.completedStage(List.of());
 
-  /** All shows that are not over and of which something is told, the next one first. */
+  /** Returns the events that have public details and are not over, soonest first. */
   CompletionStage<List<PublicEventListing>> shows();
 }

@@ -21,7 +21,6 @@ final class EventListingTexts {
     this.locale = language.equals("en") ? Locale.UK : Locale.of(language);
   }
 
-  /** One of the pages' texts. */
   String text(String name) {
     return texts.text(language, name);
   }
@@ -31,7 +30,6 @@ final class EventListingTexts {
     return DateTimeFormatter.ofPattern(pattern, locale).format(time.atZone(zone));
   }
 
-  /** A month and its year. */
   String month(Instant time, ZoneId zone) {
     return DateTimeFormatter.ofLocalizedPattern("yMMMM")
         .withLocale(locale)
@@ -57,7 +55,6 @@ final class EventListingTexts {
         .format(time.atZone(zone));
   }
 
-  /** Where its sale stands. */
   String sale(PublicEventListing show) {
     Instant opens = show.onSaleAt();
     return switch (show.sale()) {
@@ -74,7 +71,7 @@ final class EventListingTexts {
     };
   }
 
-  /** What it costs at least; empty when nobody can buy it or no price is known. */
+  /** The lowest price; empty if the event cannot be bought or has no price. */
   String price(PublicEventListing show) {
     boolean sells =
         show.sale() == PublicEventListing.Sale.ON_SALE
@@ -90,7 +87,6 @@ final class EventListingTexts {
     return text("shows.from").replace("{price}", money.format(major(show.leastAmount(), currency)));
   }
 
-  /** Minor units as the currency is written. */
   static BigDecimal major(long amount, Currency currency) {
     return BigDecimal.valueOf(amount, currency.getDefaultFractionDigits());
   }

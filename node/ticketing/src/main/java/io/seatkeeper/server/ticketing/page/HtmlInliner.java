@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Inlines an HTML document's icon, styles and {@code page-start.js}: a phone would wait as long for
  * each of them as for all the modules.
  *
- * @param inlined what stands for {@code @name@} in the template as it is
+ * @param inlined the unescaped values of the template's {@code @name@} placeholders
  * @param policy the Content-Security-Policy that lets it run
  */
 record HtmlInliner(String template, Map<String, String> inlined, String policy) {
@@ -27,10 +27,11 @@ record HtmlInliner(String template, Map<String, String> inlined, String policy) 
   private static final Pattern FILE = Pattern.compile("/page/[\\w.-]+(?=\")");
 
   /**
-   * @param source the document as it is written
-   * @param folder where it is to load its modules
+   * Inlines a document's files.
+   *
+   * @param folder the path from which it loads its modules
    * @param texts the markup that loads its texts
-   * @param files the pages' files by their paths
+   * @param files the pages' files by path
    */
   static HtmlInliner of(
       String source, String folder, String texts, Function<String, PageFile> files) {
@@ -71,7 +72,7 @@ record HtmlInliner(String template, Map<String, String> inlined, String policy) 
             + " frame-ancestors 'none'");
   }
 
-  /** Browsers hash what they have read, and read every end of a line as a line feed. */
+  /** Browsers normalise line endings before they hash. */
   private static String hashOf(Map<String, String> inlined, String name) {
     String read = inlined.getOrDefault(name, "").replace("\r\n", "\n");
     return "'sha256-" + base64(PageFile.sha256(bytes(read))) + "'";

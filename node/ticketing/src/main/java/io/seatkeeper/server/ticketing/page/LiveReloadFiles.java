@@ -23,7 +23,6 @@ final class LiveReloadFiles {
   private volatile @Nullable Path folder;
   private String textsRead = "";
 
-  /** Reads from a folder that has those of the pages. */
   void follow(Path sources) {
     LOG.warn(
         "Serving pages from {}, reread for each request; this is slow and for development only",
@@ -49,7 +48,7 @@ final class LiveReloadFiles {
     }
   }
 
-  /** What browsers load from a path; null when it is not in the folder. */
+  /** The file served at a URL path; null if the folder does not have it. */
   @Nullable PageFile file(String path) {
     Path sources = folder;
     if (sources == null || !path.startsWith(PATH) || path.indexOf('/', PATH.length()) >= 0) {

@@ -14,9 +14,6 @@ final class LostOrderPage {
   private final PageDocument document;
   private final PageDocument withoutMail;
 
-  /**
-   * @param mails whether buyers get mail
-   */
   LostOrderPage(PageTexts texts, BooleanSupplier mails, LiveReloadFiles edited) {
     this.texts = texts;
     this.mails = mails;
@@ -28,13 +25,13 @@ final class LostOrderPage {
     return mails.getAsBoolean() ? document : withoutMail;
   }
 
-  /** The link to it, as markup; empty where it is of no use. */
+  /** The markup of a link to this page; empty if email is disabled. */
   String link(String language) {
     String words = PageDocument.escape(texts.text(language, "common.findOrder"));
     return mails.getAsBoolean() ? "<a href=\"" + PATH + "\">" + words + "</a>" : "";
   }
 
-  /** Tells a page's element whether buyers get mail, as markup. */
+  /** The attribute that tells a page's element that email is enabled; otherwise empty. */
   String attribute() {
     return mails.getAsBoolean() ? " mails" : "";
   }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * filled in.
  */
 final class PageDocument {
-  /** Stands for a text such as {@code line.title}, or for a name that the document is told. */
+  /** Stands for a text such as {@code line.title}, or for a value passed to the document. */
   private static final Pattern PLACE = Pattern.compile("@([\\w.-]+)@");
 
-  /** With the name of a file of texts it stands for what is in it now. */
+  /** Followed by a text bundle's name, a placeholder for that bundle's current version. */
   private static final String TEXTS_OF = "texts.of.";
 
   private static final Pattern CODE = Pattern.compile("`([^`]*)`");
@@ -30,7 +30,7 @@ final class PageDocument {
   private final String texts;
   private final HtmlInliner shipped;
 
-  /** A document of the folder {@code /page} without modules that say something. */
+  /** A document under {@code /page} whose modules need no texts. */
   PageDocument(LiveReloadFiles edited, String file) {
     this(edited, file, StaticFiles.PAGE, "");
   }
@@ -53,8 +53,8 @@ final class PageDocument {
   }
 
   /**
-   * The same for a document whose files browsers keep for ever. Not for those that a service worker
-   * keeps: it would not know the files of the next release.
+   * A document whose files browsers cache forever. Not for documents that a service worker caches:
+   * it would not know the files of the next release.
    */
   static PageDocument kept(LiveReloadFiles edited, String file, PageTextBundles bundles) {
     String version = '?' + PageFile.VERSION + '@' + TEXTS_OF + bundles.file() + '@';
@@ -75,7 +75,7 @@ final class PageDocument {
     return Objects.requireNonNull(StaticFiles.OURS.files().get(path), path);
   }
 
-  /** A developer reads every file anew. */
+  /** Rereads every file while live reload is enabled. */
   private HtmlInliner form() {
     return edited.isFollowed()
         ? HtmlInliner.of(
@@ -89,7 +89,7 @@ final class PageDocument {
   /**
    * The Content-Security-Policy that the document needs.
    *
-   * @param cards what takes cards on it; null for nothing
+   * @param cards the card form on the page; null for none
    */
   String policy(@Nullable CardForm cards) {
     String policy = form().policy();
@@ -102,20 +102,16 @@ final class PageDocument {
             + String.join(" ", cards.frames());
   }
 
-  /**
-   * The document in a language.
-   *
-   * @param names what stands for {@code @name@} in the file
-   */
+  /** Renders the document, with values to escape for its {@code @name@} placeholders. */
   byte[] html(PageTexts texts, String language, Map<String, String> names) {
     return html(texts, language, names, Map.of());
   }
 
   /**
-   * The document with markup in it.
+   * Renders the document, filling in its {@code @name@} placeholders.
    *
-   * @param names what stands for {@code @name@} in the file
-   * @param markup what stands for {@code @name@} as it is
+   * @param names values to escape
+   * @param markup values to insert unescaped
    */
   byte[] html(
       PageTexts texts, String language, Map<String, String> names, Map<String, String> markup) {
@@ -146,7 +142,7 @@ final class PageDocument {
         : CODE.matcher(escape(texts.text(language, place))).replaceAll("<code>$1</code>");
   }
 
-  /** A text as HTML and XML have it, also in quotes. */
+  /** Escapes a text for HTML and XML, including attribute values. */
   static String escape(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

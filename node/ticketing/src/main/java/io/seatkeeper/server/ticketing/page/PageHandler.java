@@ -42,14 +42,14 @@ import org.jspecify.annotations.Nullable;
 public final class PageHandler implements Handler<HttpServerRequest> {
   private static final String EVENT_PATH = "/e/";
 
-  /** Where other sites load the map: what docs/MAP.md says holds below it in every release. */
+  /** The path from which other sites load the map. Its documented API holds in every release. */
   private static final String MAP_PATH = "/map/1/";
 
   private static final String LIVE_KEY = "pk_live_";
   private static final String SHOP = "shop=";
   private static final String ORDER_PATH = "/o/";
 
-  /** No ticket is called so. */
+  /** Never the name of a ticket. */
   private static final String RECEIPT = "receipt";
 
   private static final String TICKET_WORKER = "/page/ticket-worker.js";
@@ -94,15 +94,12 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private final LostOrderPage lost;
 
   /**
-   * A page that uses these keys.
+   * Creates the handler.
    *
-   * @param rooms whether an event's buyers come in through a waiting room; must not block
-   * @param shows what is told of shows
-   * @param texts what the pages say
-   * @param policy how the page takes cards
-   * @param mails whether buyers get mail
-   * @param origins whose pages may embed the map: modules load across origins only where they are
-   *     allowed to. To those that are listed a line may lead.
+   * @param origins the origins that may embed the map and load its modules; a queue may redirect to
+   *     those that are listed
+   * @param rooms whether an event has a waiting room; must not block
+   * @param mails whether email is enabled
    */
   public PageHandler(
       AllowedOrigins origins,
@@ -124,9 +121,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /**
-   * Answers with what is in a developer's folder from now on, read anew each time.
+   * Serves files from a developer's folder from now on, reread for each request.
    *
-   * @param sources as {@code web/pages/src/main/resources/page}
+   * @param sources such as {@code web/pages/src/main/resources/page}
    */
   public void follow(Path sources) {
     edited.follow(sources);
@@ -206,15 +203,15 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     }
   }
 
-  /** Without a key a page sells nothing, and shows all the rest: also while that cannot be read. */
+  /** If the key is missing or cannot be read, a page sells nothing but shows everything else. */
   private Future<String> keyOf(String event) {
     return Future.fromCompletionStage(lookup.publicKey(event), Vertx.currentContext());
   }
 
   /**
-   * Where the page sells, whoever opens it stands in line first.
+   * Sends the event's page, or its queue if the page sells and has a waiting room.
    *
-   * @param key null while it cannot be read
+   * @param key null if it cannot be read
    */
   private void sendEvent(HttpServerRequest request, String event, @Nullable String key) {
     String shop = shop(request.query());
@@ -231,8 +228,8 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /**
-   * For a page that a crowd opens at once: caches may keep it for all who read the same language
-   * and have not chosen another one.
+   * Lets caches share a page that a crowd opens at once, among visitors who have the same browser
+   * language and have not chosen another.
    */
   private static void letCachesKeep(HttpServerRequest request) {
     if (!VisitorLanguage.isChosen(request)) {
@@ -259,7 +256,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
                 cards));
   }
 
-  /** The page where places are chosen, and paid for where there is a key. */
+  /** Sends the seat selection page, which also takes payment if there is a key. */
   private void sendSeats(
       HttpServerRequest request, String event, String key, @Nullable PublicEventListing show) {
     CardForm cards = cards(key);
@@ -278,7 +275,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
         cards);
   }
 
-  /** An order's page, where a difference is paid: the buyer was moved to dearer places. */
+  /** Sends an order's page, with a card form to pay the difference after a change of seats. */
   private void sendOrder(HttpServerRequest request, String event, String order, String key) {
     CardForm cards = cards(key);
     send(
@@ -301,9 +298,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
             .formatted(PageDocument.escape(cards.key()), PageDocument.escape(cards.script()));
   }
 
-  /**
-   * Before a shop's own page people stand in line, whoever sells there; without a line they go on.
-   */
+  /** Sends the queue in front of a shop's own page, or redirects there if the event has none. */
   private void sendToShop(HttpServerRequest request, String event, ShopPageUrl shop) {
     String key = shops.lineKey(event);
     if (!shop.isAllowed(origins, request)) {
@@ -320,7 +315,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     }
   }
 
-  /** What a link says about the shop; null for nothing, and empty where nobody can read it. */
+  /** Returns null if the parameter is absent, and an empty string if it is malformed. */
   private static @Nullable String shop(@Nullable String query) {
     if (query != null) {
       for (String field : query.split("&", -1)) {
@@ -332,7 +327,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     return null;
   }
 
-  /** The decoded segments of a path below a folder; none when they are not so many. */
+  /** The decoded segments of a path below a prefix; empty unless there are exactly so many. */
   private static List<String> names(String path, String folder, int count) {
     if (!path.startsWith(folder) || path.length() > folder.length() + LONGEST_NAME) {
       return List.of();
@@ -403,7 +398,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     end(request, file.contentType(), compressed ? file.gzip().bytes() : file.plain());
   }
 
-  /** Whether the answer is to be compressed; it says so itself then. */
+  /** Returns whether to compress the response, and sets the headers accordingly. */
   private static boolean compresses(HttpServerRequest request) {
     // In one line: some caches read only the last of several.
     String others = request.response().headers().get(HttpHeaders.VARY);

@@ -26,7 +26,6 @@ enum PageTextBundles {
     return List.of(parts.split(" "));
   }
 
-  /** What the file is called; no part has a dash in its name. */
   String file() {
     return "page-" + name().toLowerCase(Locale.ROOT);
   }

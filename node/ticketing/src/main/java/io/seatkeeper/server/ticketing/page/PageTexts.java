@@ -35,11 +35,6 @@ public final class PageTexts {
     this.worded = Worded.OURS;
   }
 
-  /**
-   * Says what files say.
-   *
-   * @param source the texts of a language, by its name
-   */
   PageTexts(Function<String, NavigableMap<String, Map<String, String>>> source) {
     this.source = source;
     this.worded = Worded.with(own, source);
@@ -50,7 +45,7 @@ public final class PageTexts {
       Map<String, NavigableMap<String, Map<String, String>>> texts, Map<String, PageFile> files) {
     private static final String FIRST = " ??= { parts: {} }";
 
-    /** What comes with the program: read once, however many nodes a process has. */
+    /** The built-in texts, read once per process. */
     private static final Worded OURS = with(Map.of(), TranslationFiles::read);
 
     static Worded with(
@@ -75,12 +70,12 @@ public final class PageTexts {
       return new Worded(all, files);
     }
 
-    /** What was kept for an earlier release may have other plural forms: no page could say it. */
+    /** Ignores an override from an earlier release whose plural forms no longer match. */
     private static Map<String, String> own(Map<String, String> ours, Map<String, String> kept) {
       return kept.keySet().equals(ours.keySet()) ? kept : ours;
     }
 
-    /** What modules take of each part. */
+    /** The JSON of each part, by part name. */
     private static Map<String, String> parts(NavigableMap<String, Map<String, String>> texts) {
       Map<String, NavigableMap<String, Map<String, String>>> parts = new HashMap<>();
       texts.forEach(
@@ -96,10 +91,11 @@ public final class PageTexts {
     }
 
     /**
-     * A file that brings parts; text/language.js says where.
+     * Builds a module that adds parts to the global that text/language.js reads.
      *
-     * @param first what makes that place, in a file that runs before the modules. Others fail
-     *     without it: a page of an older release, which has none, then pauses before it asks again
+     * @param first the code that creates the global, for a file that runs before the modules. Other
+     *     files fail without it, so a page of an older release, which has none, pauses before it
+     *     retries
      */
     private static PageFile file(
         String language, Map<String, String> texts, List<String> parts, String first) {
@@ -119,7 +115,7 @@ public final class PageTexts {
     }
   }
 
-  /** All that pages say in a language: in English what it does not have. */
+  /** All texts of a language, with English for the missing ones. */
   private static NavigableMap<String, Map<String, String>> whole(
       Function<String, NavigableMap<String, Map<String, String>>> files, String language) {
     NavigableMap<String, Map<String, String>> texts = files.apply(Languages.DEFAULT);
@@ -127,30 +123,29 @@ public final class PageTexts {
     return texts;
   }
 
-  /** What buyers read in a language, by name, each text with its plural forms. */
+  /** The buyer-facing texts of a language, by name, each with its plural forms. */
   public static NavigableMap<String, Map<String, String>> forBuyers(String language) {
     NavigableMap<String, Map<String, String>> texts = whole(TranslationFiles::read, language);
     texts.keySet().removeIf(name -> !FOR_BUYERS.contains(name.substring(0, name.indexOf('.'))));
     return texts;
   }
 
-  /** Where a browser finds a part in a language, or the parts that a page needs. */
+  /** The URL path of a part or bundle in a language. */
   static String path(String language, String file) {
     return "/page/texts/" + language + "/" + file + ".js";
   }
 
   /**
-   * Takes an organiser's own texts instead of those that it had: they win over ours.
+   * Replaces the organiser's custom texts, which override the built-in ones.
    *
-   * @param own by language and name, each with its plural forms as {@link TranslationFiles} has
-   *     them; names that no page knows are left out
+   * @param own by language and name, each with its plural forms as in {@link TranslationFiles};
+   *     unknown names are ignored
    */
   public synchronized void reword(Map<String, Map<String, Map<String, String>>> own) {
     this.own = own;
     worded = Worded.with(own, source);
   }
 
-  /** Takes the texts that a developer edits. */
   synchronized void readFrom(LiveReloadFiles edited) {
     source =
         language -> {
@@ -167,7 +162,7 @@ public final class PageTexts {
     return worded.files().get(path);
   }
 
-  /** Names what is in a file of texts now; empty where there is no such file. */
+  /** The current content hash of a text file; empty if there is no such file. */
   String version(String language, String file) {
     PageFile now = file(path(language, file));
     return now == null ? "" : now.version();

@@ -11,17 +11,13 @@ import org.jspecify.annotations.Nullable;
  * An event's public listing, for buyers and search engines. Missing texts are empty.
  *
  * @param event the event's key
- * @param starts when it begins; null when nobody said
- * @param zone in which its times are told
- * @param sale where its sale stands
- * @param onSaleAt when its sale opens by itself; null when it does not
- * @param leastAmount what its cheapest ticket costs with all fees, in minor units; -1 when nothing
- *     has a price
+ * @param starts null if not set
+ * @param onSaleAt the scheduled start of the sale; null for none
+ * @param leastAmount the cheapest ticket's price with all fees, in minor units; -1 if nothing has a
+ *     price
  * @param currency ISO 4217; empty for a free event
- * @param listed whether the list of shows has it
- * @param created when its event was made
- * @param changed when it was last changed, or called off
- * @param house whose it is
+ * @param listed whether it appears in the public list
+ * @param changed the time of the last change or of the cancellation
  */
 public record PublicEventListing(
     String event,
@@ -45,20 +41,17 @@ public record PublicEventListing(
     Instant changed,
     Letterhead house,
     LegalPages legal) {
-  /** Where it takes place; empty texts for what nobody gave. */
+  /** The venue's address. Missing parts are empty. */
   public record Place(String name, String street, String postalCode, String town, String country) {
-    /** Nobody said where. */
     public static final Place NONE = new Place("", "", "", "", "");
 
     private static final List<String> TOWN_FIRST =
         List.of("GB", "IE", "US", "CA", "AU", "NZ", "IN", "ZA");
 
-    /** The name and the town, with what there is of them. */
     String brief() {
       return name.isEmpty() || town.isEmpty() ? name + town : name + ", " + town;
     }
 
-    /** The address in one line. */
     String whole() {
       String line =
           (TOWN_FIRST.contains(country) ? town + " " + postalCode : postalCode + " " + town)
@@ -69,17 +62,15 @@ public record PublicEventListing(
     }
   }
 
-  /** What buyers meet. */
   public enum Sale {
-    /** Nothing can be bought, and nobody said when. */
+    /** Not on sale, and no start is scheduled. */
     NOT_YET,
-    /** It opens by itself. */
+    /** The sale opens at a scheduled time. */
     ANNOUNCED,
     ON_SALE,
     PAUSED,
     SOLD_OUT,
     OVER,
-    /** The show does not take place. */
     CALLED_OFF
   }
 

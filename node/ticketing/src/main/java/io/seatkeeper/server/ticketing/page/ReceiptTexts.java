@@ -16,7 +16,7 @@ public final class ReceiptTexts {
   private final String language;
   private final Locale locale;
 
-  /** Words in a language that the pages have; in English for others. */
+  /** Falls back to English for an unsupported language. */
   public ReceiptTexts(PageTexts texts, String language) {
     this.texts = texts;
     this.language = Languages.orDefault(language);
@@ -59,7 +59,7 @@ public final class ReceiptTexts {
     return text("receipt.vatNumber").replace("{number}", number);
   }
 
-  /** What a charge is called that is for no place. */
+  /** The label of a charge that is not for a seat. */
   public String charge(String kind) {
     return switch (kind) {
       case "fee" -> text("order.bookingFee");
@@ -69,17 +69,15 @@ public final class ReceiptTexts {
     };
   }
 
-  /** What the tax is called where the organiser has not said it. */
+  /** The default name of the tax. */
   public String vat() {
     return text("receipt.vat");
   }
 
-  /** What stands above the prices of one. */
   public String price() {
     return text("receipt.price");
   }
 
-  /** What stands above the prices of all. */
   public String amount() {
     return text("receipt.amount");
   }
@@ -89,10 +87,10 @@ public final class ReceiptTexts {
   }
 
   /**
-   * What stands before the tax of a rate.
+   * The label of one rate's tax.
    *
    * @param tax its name and rate
-   * @param net the amount that it is reckoned from
+   * @param net the taxable amount
    */
   public String taxOn(String tax, String net) {
     return text("receipt.taxOn").replace("{tax}", tax).replace("{net}", net);
@@ -102,7 +100,6 @@ public final class ReceiptTexts {
     return text("order.total");
   }
 
-  /** How the money came. */
   public String paidBy(String way) {
     return switch (way) {
       case "card" -> text("receipt.byCard");
@@ -136,7 +133,6 @@ public final class ReceiptTexts {
         .format(LocalDate.parse(date));
   }
 
-  /** When a show begins. */
   public String starts(Instant time, ZoneId zone) {
     return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.LONG, FormatStyle.SHORT)
         .withLocale(locale)

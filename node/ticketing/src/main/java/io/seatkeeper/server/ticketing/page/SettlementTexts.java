@@ -11,7 +11,7 @@ public final class SettlementTexts {
   private final PageTexts texts;
   private final String language;
 
-  /** Words in a language that the pages have; in English for others. */
+  /** Falls back to English for an unsupported language. */
   public SettlementTexts(PageTexts texts, String language) {
     this.texts = texts;
     this.language = Languages.orDefault(language);
@@ -22,15 +22,14 @@ public final class SettlementTexts {
     return texts.text(language, "books." + name);
   }
 
-  /** Several of them. */
   public String[] all(String... names) {
     return Stream.of(names).map(name -> name.isEmpty() ? "" : of(name)).toArray(String[]::new);
   }
 
   /**
-   * An evening by its name and date.
+   * An event's name and date.
    *
-   * @param startsAt null where nobody has said it
+   * @param startsAt null if not set
    */
   public String evening(String name, @Nullable String startsAt, String zone) {
     return startsAt == null

@@ -20,7 +20,7 @@ public record ShopPageUrl(String text, String origin) {
   /** The query field that carries the pass. */
   static final String PASS = "seatkeeper_pass";
 
-  /** What comes after the host begins so that no browser takes it for a part of the host. */
+  /** Requires a delimiter after the host, so that no browser reads the rest as part of it. */
   private static final Pattern FORM =
       Pattern.compile(
           "(https?://(?:[a-z0-9._-]+|\\[[0-9a-f:.]+])(?::[0-9]{1,5})?)(?:[/?#]\\P{Cntrl}*)?",
@@ -32,9 +32,8 @@ public record ShopPageUrl(String text, String origin) {
   private static final int MAX_SENT_CHARACTERS = 200;
 
   /**
-   * What a link that the node sends may say of an address that a visitor has given: a page of a
-   * listed origin or of the node's own, or only that origin if the address is long. Empty for
-   * anything else.
+   * Sanitises a visitor's URL for a link that the node sends. Returns a page of a listed origin or
+   * the node's own, or only its origin if the URL is long; otherwise an empty string.
    *
    * @param ownOrigin the configured origin of the node's pages
    */
@@ -56,15 +55,15 @@ public record ShopPageUrl(String text, String origin) {
   }
 
   /**
-   * Whether people may be sent there: to the node's own site, or to one that its operator has
-   * listed. That every site may embed the map is not enough: a link of anybody's could then take a
-   * place away.
+   * Whether visitors may be redirected there: only to the node's own origin or a listed one.
+   * Letting every site embed the map is not enough, because anyone's link could then steal a place
+   * in the queue.
    */
   boolean isAllowed(AllowedOrigins origins, HttpServerRequest request) {
     return !origin.isEmpty() && (origins.listed().contains(origin) || isOwn(request.authority()));
   }
 
-  /** Whether a proxy before the node encrypts is not known for sure. */
+  /** Accepts either scheme, because a proxy may terminate TLS. */
   private boolean isOwn(@Nullable HostAndPort asked) {
     if (asked == null) {
       return false;
@@ -73,7 +72,7 @@ public record ShopPageUrl(String text, String origin) {
     return origin.equals(plain("http://" + host)) || origin.equals(plain("https://" + host));
   }
 
-  /** The address with a pass, as a header can have it. */
+  /** The URL with a pass, escaped for a header. */
   String with(String pass) {
     int hash = text.indexOf('#');
     String page = hash < 0 ? text : text.substring(0, hash);

@@ -5,12 +5,12 @@ package io.seatkeeper.server.ticketing.page;
  * fails.
  */
 public interface ShopRedirectKeys {
-  /** The public key with which a browser joins an event's line; empty for an unknown event. */
+  /** The public key with which a browser joins an event's queue; empty for an unknown event. */
   String lineKey(String event);
 
   /**
-   * A pass for somebody who need not wait, because the event has no waiting room. The shop's pages
-   * can so ask for one whether there is a line or not. Empty for an unknown event.
+   * A pass for an event without a waiting room, so that a shop's pages can always require one.
+   * Empty for an unknown event.
    */
   String freePass(String event);
 }

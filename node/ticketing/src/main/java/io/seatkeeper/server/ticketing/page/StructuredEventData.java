@@ -26,7 +26,7 @@ final class StructuredEventData {
     return "<script type=\"application/ld+json\">" + json + "</script>";
   }
 
-  /** What a link to a show looks like where somebody shares it. */
+  /** The Open Graph tags for link previews. */
   static String preview(PublicEventListing show, EventListingTexts texts, String origin) {
     Instant starts = show.starts();
     String when =

@@ -16,7 +16,7 @@ public final class TicketTexts {
   private final String language;
   private final Locale locale;
 
-  /** Words in a language that the pages have; in English for others. */
+  /** Falls back to English for an unsupported language. */
   public TicketTexts(PageTexts texts, String language) {
     this.texts = texts;
     this.language = Languages.orDefault(language);
@@ -40,7 +40,7 @@ public final class TicketTexts {
     return text("ticket.row");
   }
 
-  /** What a place of some kind is called: seat, table, booth or area. */
+  /** The label for a kind of place: seat, table, booth or area. */
   public String place(String kind) {
     return switch (kind) {
       case "table" -> text("ticket.table");
@@ -65,7 +65,6 @@ public final class TicketTexts {
         .format(time.atZone(zone));
   }
 
-  /** When the doors open. */
   public String doors(Instant time, ZoneId zone) {
     String at =
         DateTimeFormatter.ofLocalizedTime(FormatStyle.SHORT)
@@ -74,7 +73,7 @@ public final class TicketTexts {
     return text("ticket.doors").replace("{time}", at);
   }
 
-  /** An amount in minor units, as people of the language write it. */
+  /** Formats an amount given in minor units. */
   public String amount(long amount, String currency, int digits) {
     NumberFormat format = NumberFormat.getCurrencyInstance(locale);
     format.setCurrency(Currency.getInstance(currency));

@@ -30,12 +30,10 @@ public final class TranslationFiles {
     return "text/languages/" + language + ".json";
   }
 
-  /** The texts of a language by their names. */
   static NavigableMap<String, Map<String, String>> read(String language) {
     return read(language, WebLibrary.read("/page/" + of(language)));
   }
 
-  /** The texts that a language's file has. */
   static NavigableMap<String, Map<String, String>> read(String language, byte[] file) {
     NavigableMap<String, Map<String, String>> texts = new TreeMap<>();
     try (JsonParser parser = JSON.createParser(file)) {
@@ -63,7 +61,7 @@ public final class TranslationFiles {
     return forms;
   }
 
-  /** Texts as modules take them. */
+  /** Writes texts as JSON for the pages' modules. */
   static String write(Map<String, Map<String, String>> texts) {
     StringWriter written = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(written)) {

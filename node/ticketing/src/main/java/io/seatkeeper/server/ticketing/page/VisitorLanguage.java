@@ -22,7 +22,7 @@ final class VisitorLanguage {
 
   private VisitorLanguage() {}
 
-  /** The language to answer in; one that the link names is remembered. */
+  /** Returns the response's language. One that the link names is saved in a cookie. */
   static String of(HttpServerRequest request) {
     String named = named(request.query());
     if (named != null) {
@@ -39,7 +39,7 @@ final class VisitorLanguage {
     return chosen == null ? asked(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE)) : chosen;
   }
 
-  /** Whether the visitor wants another language than the browser may ask for. */
+  /** Whether a link or cookie overrides the browser's language preference. */
   static boolean isChosen(HttpServerRequest request) {
     return named(request.query()) != null || remembered(request) != null;
   }

@@ -9,7 +9,7 @@ import java.util.List;
 public final class PdfTextWriter {
   private static final String MORE = "…";
 
-  /** A bold letter is one with an edge of this part of its size. */
+  /** Bold text is stroked with this fraction of the font size. */
   private static final float BOLD = 0.035f;
 
   private final PdfPage page;
@@ -18,21 +18,19 @@ public final class PdfTextWriter {
     this.page = page;
   }
 
-  /** Whether anything of a text would be there. */
+  /** Whether any character of a text can be rendered. */
   public boolean canWrite(String text) {
     return !PdfLine.of(text).isEmpty();
   }
 
-  /** How a text is written. */
   public record Style(float size, boolean bold, float grey) {}
 
-  /** Writes one line that ends at a place. */
   public void writeTo(String text, float right, float y, Style style, float width) {
     float needed = Math.min(width, PdfLine.of(text).width() * style.size);
     write(text, right - needed, y, style, width);
   }
 
-  /** Writes one line, smaller where it would be too wide; answers its width. */
+  /** Writes one line, shrunk or truncated to fit, and returns its width. */
   public float write(String text, float x, float y, Style style, float width) {
     PdfLine line = PdfLine.of(text);
     float size = style.size;
@@ -45,9 +43,9 @@ public final class PdfTextWriter {
   }
 
   /**
-   * Writes a text on as many lines as it needs and may have; the last one says if more was to come.
+   * Wraps a text over a limited number of lines, ending with an ellipsis if it does not fit.
    *
-   * @return where the next text may begin
+   * @return the y coordinate for the next text
    */
   public float wrap(String text, float x, float y, Style style, float width, int most) {
     float below = y;
@@ -76,7 +74,7 @@ public final class PdfTextWriter {
     return lines;
   }
 
-  /** Where the words end that fit on a line; a word that is too long is broken. */
+  /** The end of the words that fit on a line. A word that is too long is broken. */
   private int end(String text, float width) {
     int fits = 0;
     int at = 0;
@@ -99,7 +97,7 @@ public final class PdfTextWriter {
     return PdfLine.of(text.substring(0, end).strip() + MORE);
   }
 
-  /** How much of a text fits, whole letters only and at least one. */
+  /** The length of the longest prefix that fits: whole code points, and at least one. */
   private int longest(String text, float width) {
     int low = 1;
     int high = text.length();

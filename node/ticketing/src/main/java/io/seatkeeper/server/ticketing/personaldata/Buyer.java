@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param event the key of the event through which the order was bought
  * @param order its reference
- * @param name what the buyer is called; empty when that was not said
- * @param mail where mail goes to; empty for nowhere
- * @param language the language of that mail, by its two letters; empty for English
- * @param bought whether the order has been paid: until then it is kept for a short time only
- * @param mails what became of the mails about the order, the newest of each kind
- * @param unconfirmed whether the address was said without the secret key, and nobody has shown that
- *     mail reaches the buyer there
- * @param told what the buyer knows of the order by mail; null when none said it
- * @param checkout null when nothing was accepted or answered
+ * @param name empty if not given
+ * @param mail the email address; empty for none
+ * @param language the emails' two-letter language code; empty for English
+ * @param bought whether the order has been paid; until then the record is kept only briefly
+ * @param mails the results of the order's emails, the newest of each kind
+ * @param unconfirmed whether the address was entered without the secret key, and is not verified
+ *     yet
+ * @param told the order state that emails have reported to the buyer; null for none
+ * @param checkout null if nothing was accepted or answered
  * @param network a short hash of the network from which the address was entered; null if staff did
  */
 @Json
@@ -39,7 +39,6 @@ public record Buyer(
     mails = mails == null ? List.of() : List.copyOf(mails);
   }
 
-  /** What the buyer accepted and answered; never null. */
   public CheckoutRecord checkoutOrNone() {
     return checkout == null ? CheckoutRecord.NONE : checkout;
   }
@@ -54,15 +53,15 @@ public record Buyer(
     return mail.isEmpty() ? List.of() : mails.stream().filter(BuyerMail::isMissed).toList();
   }
 
-  /** What the buyer knows of money that goes back, in minor units. */
+  /** The refund amount that the buyer has been notified of, in minor units. */
   public long knownMoneyBack() {
     return told == null ? 0 : told.moneyBack();
   }
 
   /**
-   * The same with a mail in place of the one of its kind.
+   * A copy in which an email replaces the previous one of its kind.
    *
-   * @param news what it has told; null for nothing of the order
+   * @param news the order state that it reported; null for none
    */
   Buyer with(BuyerMail other, @Nullable NotifiedState news) {
     List<BuyerMail> others =
@@ -81,20 +80,18 @@ public record Buyer(
         network);
   }
 
-  /** The same without some mails, and with what the buyer knows then. */
+  /** A copy without some emails, and with the given notified state. */
   Buyer without(List<BuyerMail> gone, @Nullable NotifiedState known) {
     List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
     return new Buyer(
         event, order, name, mail, language, bought, left, unconfirmed, known, checkout, network);
   }
 
-  /** The same whose order has its places in another event by now. */
   public Buyer movedTo(String other) {
     return new Buyer(
         other, order, name, mail, language, bought, mails, unconfirmed, told, checkout, network);
   }
 
-  /** The same with another name and address. */
   public Buyer named(String otherName, String otherMail) {
     return new Buyer(
         event,
@@ -110,19 +107,16 @@ public record Buyer(
         network);
   }
 
-  /** The same with another record of its emails. */
   public Buyer withMails(List<BuyerMail> others) {
     return new Buyer(
         event, order, name, mail, language, bought, others, unconfirmed, told, checkout, network);
   }
 
-  /** The same whose order has been paid. */
   public Buyer whoBought() {
     return new Buyer(
         event, order, name, mail, language, true, mails, unconfirmed, told, checkout, network);
   }
 
-  /** The same whom mail reaches. */
   public Buyer whoConfirmed() {
     return new Buyer(
         event, order, name, mail, language, bought, mails, false, told, checkout, network);

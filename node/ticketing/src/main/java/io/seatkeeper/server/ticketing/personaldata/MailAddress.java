@@ -12,7 +12,7 @@ public final class MailAddress {
 
   private MailAddress() {}
 
-  /** A typed one as it is kept; none has joiners, but pasted ones bring them. */
+  /** Normalises a typed address, and removes the invisible characters that pasting can add. */
   public static String typed(String text) {
     return NormalizedText.clean(text).replaceAll("\\p{Cf}", "");
   }
@@ -38,12 +38,11 @@ public final class MailAddress {
     return mail;
   }
 
-  /** Whether a text is one address, and nothing else. */
   public static boolean isOne(String text) {
     return ONE.matcher(text).matches();
   }
 
-  /** The same as {@link #checked} where an address must be given. */
+  /** Like {@link #checked}, but also rejects an empty address. */
   public static String required(String text, String place) {
     String mail = checked(text, place);
     if (mail.isEmpty()) {

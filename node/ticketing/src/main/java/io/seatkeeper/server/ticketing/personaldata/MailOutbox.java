@@ -35,10 +35,10 @@ public final class MailOutbox {
   }
 
   /**
-   * A mail that waits.
+   * A queued email.
    *
    * @param group the placement group of its order
-   * @param revision under which it waits
+   * @param revision the revision of its record
    */
   @io.avaje.jsonb.Json
   public record Waiting(String workspace, String group, long revision, QueuedEmail mail) {}
@@ -119,8 +119,8 @@ public final class MailOutbox {
   }
 
   /**
-   * Notes why a mail still waits. Whoever changes its buyer at the same moment comes first: the
-   * same is noted after the next try.
+   * Records why an email is still queued. A concurrent change of its buyer wins; the reason is then
+   * recorded after the next attempt.
    */
   public void putOff(Waiting waiting, String reason) throws InterruptedException {
     QueuedEmail mail = waiting.mail;
@@ -140,7 +140,7 @@ public final class MailOutbox {
    * The delivery result of an email.
    *
    * @param state any but {@link BuyerMail#WAITING}
-   * @param told what the buyer knows by it; null for nothing of the order
+   * @param told the order state that it reported; null for none
    */
   public record Result(
       Waiting waiting, String address, String state, String reason, @Nullable NotifiedState told) {}
@@ -188,10 +188,10 @@ public final class MailOutbox {
   }
 
   /**
-   * Forgets emails, sent or waiting, so that others of their kinds can be queued.
+   * Removes emails, sent or queued, so that others of their kinds can be queued.
    *
-   * @param known what the buyer knows without them
-   * @return false when the buyer was changed meanwhile, and nothing was done
+   * @param known the buyer's notified state without them
+   * @return false if the buyer was changed concurrently, and nothing was done
    */
   public boolean forget(
       String workspace, Kept kept, List<BuyerMail> mails, @Nullable NotifiedState known)
@@ -221,7 +221,7 @@ public final class MailOutbox {
     return people.record(workspace, UNSENT, key(kind, subject, group)) != null;
   }
 
-  /** Whether it still waits, and not another of its kind in its place. */
+  /** Whether it is still queued, and has not been replaced by another of its kind. */
   public boolean waits(Waiting waiting) {
     PersonalDataRecord record = people.record(waiting.workspace, UNSENT, keyOf(waiting));
     return record != null && record.revision() == waiting.revision;

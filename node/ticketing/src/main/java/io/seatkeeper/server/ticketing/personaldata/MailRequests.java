@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class MailRequests {
   private MailRequests() {}
 
-  /** A mail that somebody wants to be sent. */
   @Json
   @ApiDoc
   public record NewMail(
@@ -21,14 +20,12 @@ public final class MailRequests {
           @FieldLimits(words = {"tickets", "changed"})
           String kind) {}
 
-  /** What shows that a mail has reached the buyer. */
   @Json
   @ApiDoc
   public record Confirmation(
       @ApiDoc("The value after `#mail=` in the email's link.") @FieldLimits(least = 1, most = 64)
           String code) {}
 
-  /** How many buyers get a mail. */
   @Json
   @ResponseSchema
   public record WrittenTo(
@@ -58,14 +55,12 @@ public final class MailRequests {
           @FieldLimits(least = 1, most = 64)
           @Nullable String order) {}
 
-  /** When buyers are reminded of their show. */
   @Json
   @ApiDoc
   public record Reminder(
       @ApiDoc("Hours before the event starts; 0 for no reminder.") @FieldLimits(most = 336)
           int hours) {}
 
-  /** The same, and whether the node sends mail at all. */
   @Json
   @ResponseSchema
   public record MailRule(
@@ -73,7 +68,6 @@ public final class MailRequests {
       @ApiDoc("Whether the node sends email, that is, a mail server is connected.")
           boolean sends) {}
 
-  /** When the buyers of one show are reminded of it. */
   @Json
   @ResponseSchema
   public record ShowReminder(

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The state of an order that its buyer was last notified of. Any later change still needs a
  * notification.
  *
- * @param places stands for the places that the order had
- * @param moneyBack what went back, or was to, in minor units
+ * @param places a fingerprint of the order's seats
+ * @param moneyBack the amount refunded or due for refund, in minor units
  * @param starts the start time of each event, by its key; null if no email has named them
  */
 @Json

@@ -35,7 +35,6 @@ public final class PersonalDataRequests {
 
   private PersonalDataRequests() {}
 
-  /** Who buys an order. */
   @Json
   @ApiDoc("Without a name, an address, terms and answers, the buyer's stored data is erased.")
   public record NewBuyer(
@@ -59,7 +58,7 @@ public final class PersonalDataRequests {
           @FieldLimits(most = 20, each = 500)
           @Nullable Map<String, String> answers) {}
 
-  /** A buyer as kept; all but the order is empty when nothing is. */
+  /** A stored buyer. If none is stored, all fields but the order's are empty. */
   @Json
   @ResponseSchema
   public record KeptBuyer(
@@ -84,18 +83,12 @@ public final class PersonalDataRequests {
                   + " not its buyer.")
           @Nullable Boolean recipient) {}
 
-  /**
-   * What an event's page asks its buyers for.
-   *
-   * @param mailOptional whether they may leave out the mail address
-   */
+  /** The details that an event's page requires of buyers. */
   @Json
   public record AskedOfBuyers(boolean mailOptional) {
-    /** Where the organiser has said nothing. */
     public static final AskedOfBuyers USUAL = new AskedOfBuyers(false);
   }
 
-  /** Words to find orders by. */
   @Json
   @ApiDoc("Sent as a body so that names do not end up in URLs, and from there in logs.")
   public record Search(
@@ -113,18 +106,15 @@ public final class PersonalDataRequests {
       @ApiDoc("True if more orders match than are listed; otherwise absent.")
           @Nullable Boolean more) {}
 
-  /** Whom something is about. */
   @Json
   @ApiDoc
   public record Person(
       @ApiDoc("The person's email address.") @FieldLimits(least = 3, most = MAIL) String mail) {}
 
-  /** How much was forgotten. */
   @Json
   @ResponseSchema
   public record Forgotten(@ApiDoc("The number of records erased.") int records) {}
 
-  /** How long buyers are kept. */
   @Json
   @ApiDoc
   public record KeepingRule(

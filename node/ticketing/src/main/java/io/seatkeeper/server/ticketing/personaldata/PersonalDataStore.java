@@ -73,42 +73,40 @@ public final class PersonalDataStore {
   }
 
   /**
-   * The buyer of an order as it was stored.
+   * The stored record of an order's buyer.
    *
    * @param group the order's placement group, in which its reference is unique
-   * @param revision under which it was stored; 0 when nothing is kept
-   * @param endsWallMillis when it goes by itself
+   * @param revision 0 if nothing is stored
+   * @param endsWallMillis the time of its automatic erasure
    */
   public record Kept(String group, long revision, long endsWallMillis, Buyer buyer) {}
 
-  /** Whether this node answers about people now. */
   public boolean isOpen() {
     return log.isOpen();
   }
 
-  /** Whether this node leads the log: work that is to be done once in a cluster is its. */
+  /** Whether this node leads the log, and so does the work that runs once per cluster. */
   public boolean isLeader() {
     return log.isLeader();
   }
 
-  /** The buyer of an order; null when nothing is kept. */
+  /** The buyer of an order; null if none is stored. */
   public @Nullable Kept buyer(String workspace, String group, String order) {
     PersonalDataRecord record = record(workspace, ORDER, key(group, order));
     return record == null ? null : kept(record);
   }
 
   /**
-   * Keeps who bought an order.
+   * Stores an order's buyer, and returns the new revision.
    *
-   * @param revision the revision that must be there; 0 for none
-   * @return the new revision
+   * @param revision the expected revision; 0 for a new record
    */
   public long keep(String workspace, String group, long revision, long endsWallMillis, Buyer buyer)
       throws InterruptedException {
     return store(workspace, ORDER, key(group, buyer.order()), revision, endsWallMillis, buyer);
   }
 
-  /** What the buyers of some orders of a group are called, by order; without those nobody knows. */
+  /** Returns buyers' names by order reference, omitting orders without a stored buyer. */
   public Map<String, String> names(String workspace, String group, Collection<String> orders) {
     List<PersonalDataRecord> records = new ArrayList<>();
     read(
@@ -132,28 +130,22 @@ public final class PersonalDataStore {
     return names;
   }
 
-  /** What stores a buyer in place of the one that was read. */
+  /** The change that replaces a buyer, unless the record has changed since it was read. */
   static PersonalDataChange storing(String workspace, Kept kept, Buyer buyer) {
     return ORDER.put(
         workspace, key(kept.group, buyer.order()), kept.revision, kept.endsWallMillis, buyer);
   }
 
-  /** Forgets who bought an order. */
   public void forgetBuyer(String workspace, String group, String order)
       throws InterruptedException {
     forget(workspace, ORDER, key(group, order));
   }
 
-  /** Whom a record is about, and which order. */
   public static DataSubject concerned(PersonalDataRecord record) {
     return CONCERNED.fromJson(record.bytes().toArray());
   }
 
-  /**
-   * Forgets everything about who has a mail address.
-   *
-   * @return how many records that were
-   */
+  /** Erases all records about the person with an email address, and returns their number. */
   public int forgetAll(String workspace, String mail) throws InterruptedException {
     List<PersonalDataRecord> records = index.about(workspace, mail);
     change(
@@ -215,7 +207,6 @@ public final class PersonalDataStore {
     return read(() -> log.read(view -> view.records(workspace, kind.name(), beginning)));
   }
 
-  /** All records of a workspace. */
   public List<PersonalDataRecord> all(String workspace) {
     return read(() -> log.read(PersonalDataView::all)).stream()
         .filter(record -> record.workspace().equals(workspace))
@@ -239,17 +230,13 @@ public final class PersonalDataStore {
     forget(workspace, RULES, "none");
   }
 
-  /** Forgets a record of any kind; nothing happens where there is none. */
+  /** Erases a record, if it exists. */
   public void forget(String workspace, PersonalDataKind<?> kind, String key)
       throws InterruptedException {
     change(List.of(kind.erase(workspace, key)));
   }
 
-  /**
-   * Stores and forgets several records, all of them or none.
-   *
-   * @return the revision of what was stored
-   */
+  /** Applies changes atomically, and returns the revision of the stored records. */
   public long change(List<PersonalDataChange> changes) throws InterruptedException {
     if (changes.isEmpty()) {
       return 0;
@@ -267,7 +254,7 @@ public final class PersonalDataStore {
     }
   }
 
-  /** A node that has just started answers in a moment. */
+  /** Waits briefly, because the log of a node that has just started opens in a moment. */
   void awaitOpen() {
     long beganNanos = time.nanos();
     while (!log.isOpen()
@@ -277,7 +264,6 @@ public final class PersonalDataStore {
     }
   }
 
-  /** Reads what the node may not answer yet. */
   @FunctionalInterface
   private interface Reading<T extends @Nullable Object> {
     T read();

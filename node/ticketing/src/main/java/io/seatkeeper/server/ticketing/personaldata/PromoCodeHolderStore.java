@@ -21,10 +21,9 @@ public final class PromoCodeHolderStore {
   public static final PersonalDataKind<Holders> KIND =
       new PersonalDataKind<>("holders", Holders.class, BelongsTo.EVENT, OnGoLive.COPY);
 
-  /** No name is kept longer. */
   public static final int LONGEST_NAME = 100;
 
-  /** So many codes and names fit into a record, in any script. */
+  /** This many codes and names fit into a record, in any script. */
   private static final int IN_A_RECORD = 400;
 
   private final PersonalDataStore people;
@@ -50,7 +49,7 @@ public final class PromoCodeHolderStore {
     return names;
   }
 
-  /** Keeps names in place of those that a list had. */
+  /** Replaces the names of a list. */
   public void keep(String workspace, String list, Map<String, String> names, long endsWallMillis)
       throws InterruptedException {
     List<PersonalDataRecord> before = people.records(workspace, KIND, list + "/");

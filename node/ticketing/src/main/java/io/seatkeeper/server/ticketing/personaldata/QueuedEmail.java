@@ -8,9 +8,9 @@ import io.avaje.jsonb.Json;
  *
  * @param event the key of the event through which the order was bought
  * @param order its reference; for an email to somebody else than a buyer, the id of their record
- * @param kind as {@link BuyerMail} has it
- * @param number the same
- * @param since when it began to wait, in wall time
+ * @param kind as in {@link BuyerMail}
+ * @param number as in {@link BuyerMail}
+ * @param since the wall time at which it was queued
  * @param byStaff whether a secret key asked for it, which exempts it from the limits
  */
 @Json

@@ -28,10 +28,10 @@ public final class ReceiptRecipientStore {
   }
 
   /**
-   * A recipient as it is kept.
+   * A stored recipient.
    *
    * @param event the key of the event through which the order was bought
-   * @param mail the buyer's; empty when nobody has said it
+   * @param mail the buyer's address; empty if not given
    */
   @Json
   public record KeptRecipient(
@@ -42,12 +42,12 @@ public final class ReceiptRecipientStore {
   }
 
   /**
-   * The same with where it is kept.
+   * A recipient with its record's metadata.
    *
    * @param group the order's placement group
    */
   public record Found(String group, long revision, long endsWallMillis, KeptRecipient recipient) {
-    /** The same for an order of which no buyer is kept. */
+    /** The recipient as a stand-in, for an order without a stored buyer. */
     PersonalDataStore.Kept asBuyer() {
       Buyer buyer =
           new Buyer(
@@ -72,19 +72,20 @@ public final class ReceiptRecipientStore {
     return record == null ? null : found(record).recipient;
   }
 
-  /** Keeps a recipient in place of whatever was there. */
+  /** Stores a recipient, replacing any existing one. */
   public void keep(String workspace, String group, long endsWallMillis, KeptRecipient recipient)
       throws InterruptedException {
     store(workspace, group, PersonalDataChange.ANY_REVISION, endsWallMillis, recipient);
   }
 
-  /** Keeps one until another time, unless it was changed meanwhile. */
+  /**
+   * Changes the end of a recipient's retention, unless the record has changed since it was read.
+   */
   public void keepUntil(String workspace, Found found, long endsWallMillis)
       throws InterruptedException {
     store(workspace, found.group, found.revision, endsWallMillis, found.recipient);
   }
 
-  /** Notes that the buyer has another mail address. */
   public void follow(String workspace, String group, String order, String mail)
       throws InterruptedException {
     PersonalDataRecord record = people.record(workspace, KIND, key(group, order));
@@ -94,7 +95,6 @@ public final class ReceiptRecipientStore {
     }
   }
 
-  /** Forgets a recipient, if there is one. */
   public void forget(String workspace, String group, String order) throws InterruptedException {
     if (people.record(workspace, KIND, key(group, order)) != null) {
       people.forget(workspace, KIND, key(group, order));

@@ -30,7 +30,7 @@ public final class TicketRecipientStore {
    * @param event the key of the ticket's event
    * @param id 16 hexadecimal digits
    * @param ticket the ticket's name before the transfer
-   * @param acceptedMillis when the recipient began to accept; 0 before
+   * @param acceptedMillis the time at which the recipient began to accept; 0 before
    * @param place the place that the recipient was last told of; empty before, and once the ticket
    *     is cancelled
    * @param notified the number of the latest email of each kind

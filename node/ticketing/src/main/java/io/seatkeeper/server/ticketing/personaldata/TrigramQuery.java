@@ -87,7 +87,7 @@ final class TrigramQuery {
     return trigrams;
   }
 
-  /** SQLite ends a string at a zero, and replaces what is no character. */
+  /** SQLite ends a string at NUL, and replaces invalid code points. */
   private static boolean isIndexable(int letter) {
     return !Character.isISOControl(letter)
         && Character.isDefined(letter)

@@ -25,7 +25,7 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
    * One failed email.
    *
    * @param mail its address, by which it is exported and erased
-   * @param queued what to queue again; null if it had a link that is not stored
+   * @param queued the entry to queue again; null if it had a link that is not stored
    */
   @io.avaje.jsonb.Json
   public record Failure(
@@ -34,7 +34,7 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
   /**
    * The changes that list a failure, or take an earlier one off the list after any other result.
    *
-   * @param endsWallMillis when the address is erased
+   * @param endsWallMillis the time at which the address is erased
    */
   public List<PersonalDataChange> noting(
       String workspace, String key, Failure email, long endsWallMillis) {

@@ -38,11 +38,11 @@ public final class OrderChargeReplay {
   }
 
   /**
-   * What the receipts of a paid order say.
+   * The amounts of each receipt of a paid order.
    *
-   * @param turns how it stood since it was paid, the first one first; there is at least one
-   * @param rates those of its events
-   * @param included whether the tax is in the prices that buyers read
+   * @param turns its revisions since payment, oldest first; at least one
+   * @param rates the tax rates by event
+   * @param included whether displayed prices include tax
    */
   public static List<ReceiptAmounts> statements(
       OrderView order, List<OrderRevision> turns, IntFunction<TaxRates> rates, boolean included) {
@@ -54,7 +54,10 @@ public final class OrderChargeReplay {
         .toList();
   }
 
-  /** The same charge by charge, and with the changes that changed no amount. */
+  /**
+   * Like {@link #statements}, but without merging charges, and with changes that left the amounts
+   * equal.
+   */
   public static List<ReceiptAmounts> changes(
       OrderView order, List<OrderRevision> turns, IntFunction<TaxRates> rates, boolean included) {
     OrderChargeReplay replay = new OrderChargeReplay(order, rates, included);
@@ -89,7 +92,7 @@ public final class OrderChargeReplay {
     state(correction.wallMillis(), changed);
   }
 
-  /** Everything is given back but what was kept, before and now. */
+  /** Reverses all charges except the amounts retained, earlier and now. */
   private void end(OrderRevision revision) {
     List<TaxedPriceComponent> changed = new ArrayList<>();
     long kept = 0;
@@ -112,7 +115,7 @@ public final class OrderChargeReplay {
     told = now;
   }
 
-  /** Tickets and their fees, in an order that does not depend on what became of them. */
+  /** Tickets and their fees, in an order that later changes do not affect. */
   private List<TaxedPriceComponent> of(List<OrderLine> lines) {
     Map<OrderLine, Integer> quantities = new LinkedHashMap<>();
     lines.stream()
@@ -136,7 +139,7 @@ public final class OrderChargeReplay {
     return rates.apply(event).ofFees();
   }
 
-  /** The fees are what is kept first; after them the prices, place by place. */
+  /** A retained amount comes from the fees first, then from the prices, line by line. */
   private List<TaxedPriceComponent> kept(List<OrderLine> returned, long amount) {
     Map<TaxRate, Long> parts = new LinkedHashMap<>();
     long left = amount;
@@ -154,7 +157,7 @@ public final class OrderChargeReplay {
     return charges(Kind.KEPT, parts, 1);
   }
 
-  /** What is given without places lowers all prices alike. */
+  /** An allowance lowers all prices proportionally. */
   private List<TaxedPriceComponent> allowance(List<TaxedPriceComponent> changed, long amount) {
     List<TaxedPriceComponent> now = new ArrayList<>(charges);
     now.addAll(changed);
@@ -184,7 +187,7 @@ public final class OrderChargeReplay {
     return charges.stream().mapToLong(TaxedPriceComponent::amount).sum();
   }
 
-  /** What a charge on paper is about: equal ones are one line. */
+  /** Charges with equal items share a line on the receipt. */
   private record Item(Kind kind, @Nullable OrderLine line, TaxRate rate, long each) {}
 
   private static List<TaxedPriceComponent> joined(List<TaxedPriceComponent> charges) {

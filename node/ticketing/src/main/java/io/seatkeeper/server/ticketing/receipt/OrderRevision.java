@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The state of a paid order after one change.
  *
- * @param booked whether it still had places
- * @param total what it cost then, in minor units
- * @param returned how many of its lines were given back, wholly or in part
- * @param taken places that it got
+ * @param booked whether it still had seats
+ * @param total in minor units
+ * @param returned the number of lines returned, wholly or in part
+ * @param taken the seats added
  */
 public record OrderRevision(
     long wallMillis, boolean booked, long total, int returned, List<Taken> taken) {
@@ -16,7 +16,6 @@ public record OrderRevision(
     taken = List.copyOf(taken);
   }
 
-  /** Tickets for an object that an order got. */
   public record Taken(int event, int object, int quantity) {}
 
   /** Whether the order was changed in between. */

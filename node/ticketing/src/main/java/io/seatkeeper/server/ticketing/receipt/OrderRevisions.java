@@ -15,23 +15,22 @@ import java.util.List;
  * this works backwards from the current order, one correction at a time.
  *
  * @param first the lines that were paid
- * @param firstTotal what they cost with the order's fee
+ * @param firstTotal their price with the order's fee
  */
 public record OrderRevisions(
     long wallMillis, List<OrderLine> first, long firstTotal, List<Correction> corrections) {
   /**
    * A correction.
    *
-   * @param adjusted what the order costs more by it, besides its lines: what was kept, less what
-   *     was given for nothing
+   * @param adjusted the change of the total apart from its lines: amounts retained, less allowances
    */
   public record Correction(
       long wallMillis, List<OrderLine> returned, List<OrderLine> taken, long adjusted) {}
 
   /**
-   * The past of an order.
+   * Reconstructs an order's history.
    *
-   * @param turns how it stood since it was paid, the first one first; there is at least one
+   * @param turns its revisions since payment, oldest first; at least one
    */
   public static OrderRevisions of(OrderView order, List<OrderRevision> turns) {
     List<OrderLine> lines = new ArrayList<>(order.lines());
@@ -55,7 +54,7 @@ public record OrderRevisions(
         paid.wallMillis(), List.copyOf(lines), paid.total(), List.copyOf(corrections));
   }
 
-  /** When something of an event first came on a receipt. */
+  /** The time at which an event first appeared on a receipt. */
   public long since(int event) {
     return first.stream().anyMatch(line -> line.event() == event)
         ? wallMillis
@@ -66,7 +65,7 @@ public record OrderRevisions(
             .orElse(wallMillis);
   }
 
-  /** What a correction added stands behind what the order had before. */
+  /** Searches from the end, because a correction appends its lines. */
   private static List<OrderLine> takeOff(List<OrderLine> lines, List<Taken> taken) {
     List<OrderLine> found = new ArrayList<>();
     for (Taken place : taken.reversed()) {
@@ -113,7 +112,7 @@ public record OrderRevisions(
     return lines.stream().mapToLong(OrderLine::amount).sum();
   }
 
-  /** What the organiser may keep of an order that has ended. */
+  /** The amount that the organiser retains of an ended order. */
   static long keptAtEnd(OrderView order) {
     long kept = order.corrections().keptAtEnd();
     for (Adjustment each : order.corrections().adjustments()) {

@@ -14,7 +14,7 @@ final class PdfPageFlow {
   private static final float TOP = PDRectangle.A4.getHeight() - 56;
   private static final float BOTTOM = 56;
 
-  /** Where the columns of a row end. */
+  /** The right edges of a row's columns. */
   private static final float RATE = RIGHT - 150;
 
   private static final float PRICE = RIGHT - 80;
@@ -39,7 +39,7 @@ final class PdfPageFlow {
     }
   }
 
-  /** Texts at the right edge, beside what comes next. */
+  /** Writes lines at the right edge, beside the content that follows. */
   void beside(List<String> lines, Style style) {
     float at = y;
     for (String line : lines) {
@@ -56,7 +56,7 @@ final class PdfPageFlow {
     }
   }
 
-  /** What is beside the date on the first sheet must not run into it. */
+  /** Narrower at the top, so that text does not run into the date on the first page. */
   private float width() {
     return y > TOP - 60 ? (RIGHT - LEFT) / 2 - 10 : RIGHT - LEFT;
   }
@@ -81,7 +81,6 @@ final class PdfPageFlow {
     writer.writeTo(amount, RIGHT, y, style, NUMBER);
   }
 
-  /** A sum at the right edge, with what it is. */
   void sum(String name, String amount, Style style) {
     need(style.size() * 1.6f);
     y -= style.size() * 1.5f;

@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * The amounts of one receipt: an order's original receipt, or a correction.
  *
- * @param charges what is paid for, or given back
- * @param taxes the same by rate
+ * @param charges the items charged or refunded
+ * @param taxes their totals by rate
  */
 public record ReceiptAmounts(
     long wallMillis, List<TaxedPriceComponent> charges, List<TaxSum> taxes) {
@@ -16,7 +16,7 @@ public record ReceiptAmounts(
     return taxes.stream().mapToLong(TaxSum::net).sum();
   }
 
-  /** The tax in each of its charges. What rounding leaves goes to the last one of a rate. */
+  /** The tax in each charge. The rounding remainder goes to the last charge of each rate. */
   public long[] taxOfCharges() {
     long[] parts = new long[charges.size()];
     Map<TaxRate, Integer> last = new HashMap<>();

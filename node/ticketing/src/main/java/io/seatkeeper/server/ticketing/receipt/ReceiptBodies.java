@@ -14,8 +14,7 @@ public final class ReceiptBodies {
   /**
    * The receipts of an order.
    *
-   * @param seller who sells
-   * @param recipient to whom they are made out; null when that is not known
+   * @param recipient null if unknown
    */
   @Json
   @ResponseSchema
@@ -43,7 +42,7 @@ public final class ReceiptBodies {
       @ApiDoc("The path of the receipts page, including the order's key.") String link,
       @ApiDoc("The same link as an absolute URL.") String url) {}
 
-  /** Who sells; empty for what nobody has told. */
+  /** The seller's details. Missing fields are empty. */
   @Json
   @ResponseSchema
   public record ReceiptSeller(
@@ -52,13 +51,12 @@ public final class ReceiptBodies {
       String taxNumber,
       String vatNumber) {}
 
-  /** To whom receipts are made out. */
   @Json
   @ResponseSchema
   public record Recipient(
       String name, @ApiDoc("The address, with line breaks.") String address, String vatNumber) {}
 
-  /** A receipt, or a correction of the first one. What a correction takes back is below 0. */
+  /** A receipt, or a correction of the first one. Reversed amounts are negative. */
   @Json
   @ResponseSchema
   public record Receipt(
@@ -72,7 +70,6 @@ public final class ReceiptBodies {
       long tax,
       @ApiDoc("Including tax.") long total) {}
 
-  /** A line of a receipt. */
   @Json
   @ResponseSchema
   public record ReceiptLine(
@@ -96,7 +93,7 @@ public final class ReceiptBodies {
   @Json
   @ResponseSchema
   public record ReceiptSeat(@ApiDoc("Empty for none.") String section, String row, String number) {
-    /** The parts of a label; null for what is in no row. */
+    /** Splits a label into its parts; null for an object that is not in a row. */
     public static @Nullable ReceiptSeat of(String label, String section, String row) {
       String before = (label.startsWith(section + "-") ? section + "-" : "") + row + "-";
       return row.isEmpty() || !label.startsWith(before)
@@ -105,7 +102,6 @@ public final class ReceiptBodies {
     }
   }
 
-  /** What is of one rate. */
   @Json
   @ResponseSchema
   public record ReceiptTax(

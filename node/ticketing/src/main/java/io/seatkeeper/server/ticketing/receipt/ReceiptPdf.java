@@ -34,7 +34,6 @@ public final class ReceiptPdf {
     this.texts = texts;
   }
 
-  /** One of an order's receipts. */
   public byte[] print(Receipts order, Receipt receipt) {
     PdfDocument document =
         new PdfDocument(texts.title(receipt.corrects() != null) + " " + receipt.number());
@@ -107,7 +106,7 @@ public final class ReceiptPdf {
     flow.rule();
   }
 
-  /** The name of a show and when it is; empty for what is of the whole order. */
+  /** The event's name and start; empty for a line that applies to the whole order. */
   private String show(ReceiptLine line) {
     String starts = line.startsAt();
     return starts == null

@@ -15,28 +15,26 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record TaxHistory(List<TaxVersion> versions, long untaxedUntilWallMillis) {
-  /** Nobody has told any. */
   public static final TaxHistory NONE = new TaxHistory(List.of(), 0);
 
   public TaxHistory {
     versions = List.copyOf(versions);
   }
 
-  /** Taxes, and from when on orders have them. */
+  /** Tax settings, and the time from which they apply to orders. */
   @Json
   public record TaxVersion(long sinceWallMillis, Taxes taxes) {
-    /** The same time as the API words it. */
     public String since() {
       return Instant.ofEpochMilli(sinceWallMillis).toString();
     }
   }
 
-  /** What holds now; null when nothing was told. */
+  /** Returns null if no taxes were ever set. */
   public @Nullable TaxVersion latest() {
     return versions.isEmpty() ? null : versions.getLast();
   }
 
-  /** What holds for an order; orders from before the first version have that one, too. */
+  /** The rates for an order. The first version also applies to orders that precede it. */
   public TaxRates at(long orderedWallMillis) {
     TaxVersion found = null;
     for (TaxVersion version : versions) {
@@ -47,7 +45,6 @@ public record TaxHistory(List<TaxVersion> versions, long untaxedUntilWallMillis)
     return new TaxRates(found == null ? null : found.taxes);
   }
 
-  /** The same followed by other taxes. */
   public TaxHistory with(long sinceWallMillis, Taxes taxes) {
     List<TaxVersion> longer = new ArrayList<>(versions);
     longer.add(new TaxVersion(sinceWallMillis, taxes));

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
  * A tax rate that applies to a price.
  *
  * @param thousandths of a percent of the net price: 7 % is 7000
- * @param reason why nothing is due, where that has to be said; otherwise empty
+ * @param reason the reason for an exemption, if one must be stated; otherwise empty
  */
 public record TaxRate(int thousandths, String reason) {
-  /** Where nobody has told the taxes: the whole price is net. */
+  /** The rate if no taxes are set: the whole price is net. */
   public static final TaxRate NOT_TOLD = new TaxRate(0, "");
 
   private static final Pattern PERCENT = Pattern.compile("\\d{1,2}(\\.\\d{1,3})?");
@@ -23,12 +23,12 @@ public record TaxRate(int thousandths, String reason) {
     return PERCENT.matcher(text).matches();
   }
 
-  /** Whether a percentage that was checked is none. */
+  /** Whether a validated percentage is zero. */
   public static boolean isZero(String percent) {
     return new BigDecimal(percent).signum() == 0;
   }
 
-  /** The rate of a percentage that was checked. */
+  /** Parses a validated percentage. */
   static TaxRate of(String percent, String reason) {
     return new TaxRate(new BigDecimal(percent).movePointRight(DIGITS).intValueExact(), reason);
   }
@@ -40,8 +40,8 @@ public record TaxRate(int thousandths, String reason) {
   }
 
   /**
-   * What is left of an amount without its tax, to the nearest minor unit. From a price that was
-   * made of a net one, with its tax rounded in the same way, this gets the net one back.
+   * Removes the tax from an amount, rounding to the nearest minor unit. This recovers a net price
+   * whose tax was rounded in the same way.
    */
   public long net(long gross) {
     return BigDecimal.valueOf(gross)

@@ -12,10 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tax rates of one event as they apply to an order.
  *
- * @param taxes null where nobody has told any
+ * @param taxes null if none are set
  */
 public record TaxRates(@Nullable Taxes taxes) {
-  /** Of the tickets of a type. */
   TaxRate ofTickets(String ticketType) {
     if (taxes == null) {
       return TaxRate.NOT_TOLD;
@@ -28,7 +27,6 @@ public record TaxRates(@Nullable Taxes taxes) {
     return rate(taxes.tickets());
   }
 
-  /** Of the booking fees. */
   TaxRate ofFees() {
     if (taxes == null) {
       return TaxRate.NOT_TOLD;
@@ -36,7 +34,6 @@ public record TaxRates(@Nullable Taxes taxes) {
     return rate(Objects.requireNonNullElse(taxes.fees(), taxes.tickets()));
   }
 
-  /** All percentages there are. */
   public List<BigDecimal> percents() {
     return taxes == null
         ? List.of()

@@ -17,7 +17,6 @@ public final class TaxRequests {
 
   private TaxRequests() {}
 
-  /** The taxes of an event. */
   @Json
   @ApiDoc
   public record Taxes(
@@ -36,14 +35,12 @@ public final class TaxRequests {
       @ApiDoc("The ticket types that have a different rate.") @FieldLimits(most = 100)
           @Nullable List<TypeRate> ticketTypes) {}
 
-  /** A rate. */
   @Json
   @ApiDoc(as = "TaxRate")
   public record Rate(
       @ApiDoc(PERCENT) @FieldLimits(least = 1, most = 6) String percent,
       @ApiDoc(REASON_SAYS) @FieldLimits(most = REASON) @Nullable String reason) {}
 
-  /** The rate of a ticket type. */
   @Json
   @ApiDoc(as = "TicketTaxRate")
   public record TypeRate(
@@ -51,7 +48,6 @@ public final class TaxRequests {
       @ApiDoc(PERCENT) @FieldLimits(least = 1, most = 6) String percent,
       @ApiDoc(REASON_SAYS) @FieldLimits(most = REASON) @Nullable String reason) {}
 
-  /** Taxes as they are kept. */
   @Json
   @ResponseSchema
   public record KeptTaxes(
@@ -60,7 +56,6 @@ public final class TaxRequests {
           @Nullable String since,
       @Nullable Taxes taxes) {}
 
-  /** To whom a receipt is made out. */
   @Json
   @ApiDoc("An empty name resets the recipient to the order's buyer.")
   public record NewRecipient(

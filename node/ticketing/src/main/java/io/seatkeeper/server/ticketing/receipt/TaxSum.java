@@ -16,9 +16,9 @@ public record TaxSum(TaxRate rate, long net, long gross) {
   }
 
   /**
-   * The sums of an order's charges by rate, the highest first. Where prices have their tax in them,
-   * it is reckoned once for each rate, from the sum. Where it comes on top, each price was rounded
-   * when it was made, and buyers have read the net ones: these add up.
+   * Sums an order's charges by rate, highest first. Included tax is computed once per rate, from
+   * the sum. If tax is added on top, each price was already rounded and buyers saw the net prices,
+   * so those are added up.
    */
   static List<TaxSum> of(List<TaxedPriceComponent> charges, boolean included) {
     Map<TaxRate, long[]> sums = new TreeMap<>(HIGHEST_FIRST);
@@ -33,7 +33,7 @@ public record TaxSum(TaxRate rate, long net, long gross) {
     return found;
   }
 
-  /** What has changed from some sums to others; rates of which nothing has are left out. */
+  /** The difference between two lists of sums, omitting unchanged rates. */
   static List<TaxSum> change(List<TaxSum> before, List<TaxSum> after) {
     Map<TaxRate, TaxSum> changes = new TreeMap<>(HIGHEST_FIRST);
     after.forEach(sum -> changes.put(sum.rate, sum));

@@ -18,7 +18,7 @@ public record WordingHistory(List<WordingVersion> versions) {
   }
 
   /**
-   * What the receipts say that were issued up to a time. It has an event or a seller.
+   * The wording of the receipts issued up to a time. It has an event or a seller.
    *
    * @param untilWallMillis inclusive, by the log's clock
    */
@@ -27,7 +27,7 @@ public record WordingHistory(List<WordingVersion> versions) {
       long untilWallMillis, @Nullable EventWording event, @Nullable ReceiptSeller seller) {}
 
   /**
-   * What a receipt says of an event.
+   * An event's details on a receipt.
    *
    * @param chartVersion the version that names its places
    * @param ticketTypes their names by key

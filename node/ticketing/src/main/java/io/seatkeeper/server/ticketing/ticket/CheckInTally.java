@@ -14,13 +14,13 @@ import java.util.TreeMap;
 /**
  * Merges the scans of all phones. The check-in page uses the same calculation.
  *
- * @param inside people who are in
- * @param entrances by name
- * @param twice tickets with which somebody came in who was in already, the first to do so first
+ * @param inside the number of people inside
+ * @param entrances sorted by name
+ * @param twice entries with a ticket that was already checked in, earliest first
  */
 public record CheckInTally(int inside, List<Entrance> entrances, List<Twice> twice) {
   /**
-   * What happened at an entrance.
+   * The totals of an entrance.
    *
    * @param seconds Unix time of its last scan
    */
@@ -36,16 +36,16 @@ public record CheckInTally(int inside, List<Entrance> entrances, List<Twice> twi
     }
   }
 
-  /** Somebody came in at an entrance. */
+  /** A scan, and the entrance at which it was made. */
   public record Entry(String entrance, Scan scan) {}
 
-  /** Two who came in with one ticket. */
+  /** Two entries with one ticket. */
   public record Twice(Ticket ticket, Entry first, Entry second) {}
 
   /**
-   * Reckons it from the scans.
+   * Computes the tally.
    *
-   * @param moved tickets whose owners have others now: who is inside stays inside
+   * @param moved the replacements of exchanged tickets: a holder who is inside stays inside
    */
   public static CheckInTally of(List<PhoneScans> phones, Map<Ticket, Ticket> moved) {
     Map<String, Entrance> entrances = new TreeMap<>();

@@ -21,7 +21,7 @@ public record PhoneScans(String phone, String entrance, List<Scan> scans) {
     }
   }
 
-  /** What is left of its scans without its mistakes. */
+  /** Returns the scans that were not undone. */
   public List<Scan> standing() {
     Map<Ticket, Deque<Integer>> before = new HashMap<>();
     List<Scan> standing = new ArrayList<>(scans);

@@ -12,24 +12,23 @@ import org.jspecify.annotations.Nullable;
  * @param ordinal as in {@link TicketCode}
  * @param order as in {@link TicketCode}
  * @param seconds by the node's clock, as well as the phone knew it
- * @param byHand whether somebody was let in without a scan, or against a refusal
- * @param unsure whether the phone's clock was found to be wrong since the node was heard last
+ * @param byHand whether somebody was let in without a scan, or despite a rejection
+ * @param unsure whether the phone's clock was found to be wrong since its last contact with the
+ *     node
  */
 public record Scan(
     int object, int ordinal, long order, long seconds, Step step, boolean byHand, boolean unsure) {
-  /** The bytes of each. */
   public static final int BYTES = 15;
 
-  /** The characters of each as a text: base64url. */
+  /** The length of a scan in base64url. */
   public static final int CHARACTERS = 20;
 
   private static final int STEP_BITS = 0x03;
   private static final int BY_HAND = 0x40;
   private static final int UNSURE = 0x80;
 
-  /** What happened; the numbers are stored. */
+  /** The kind of scan. The numbers are stored. */
   public enum Step {
-    /** Somebody came in. */
     IN(0),
     /** Somebody went out, and may come back. */
     OUT(1),
@@ -43,7 +42,7 @@ public record Scan(
     }
   }
 
-  /** The scan in a text; null when there is none in it. */
+  /** Returns null if the text is malformed. */
   public static @Nullable Scan of(String text) {
     if (text.length() != CHARACTERS) {
       return null;

@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
  * <p>A chunk is rewritten for each added scan, so small chunks keep the log short.
  *
  * @param scans in the order in which the phone made them, at most {@value #MOST}
- * @param revisions of the papers that first had its first scans; the others came with this paper
+ * @param revisions the document revisions that added its first scans; the current one added the
+ *     rest
  */
 public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions) {
-  /** Scans of a full sheet. */
   public static final int MOST = 32;
 
   private static final byte PLAIN = 1;
@@ -33,17 +33,17 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
     revisions = List.copyOf(revisions);
   }
 
-  /** A sheet whose scans all come with the paper that has it. */
+  /** A chunk whose scans are all new in the document revision that stores it. */
   public ScanChunk(String entrance, List<Scan> scans) {
     this(entrance, scans, List.of());
   }
 
-  /** The revision that first had a scan, where the sheet is in a paper with a revision. */
+  /** The revision that added a scan, given the document's current revision. */
   public long revisionOf(int scan, long ofPaper) {
     return scan < revisions.size() ? revisions.get(scan) : ofPaper;
   }
 
-  /** The same sheet, which remembers that it was read from a paper with a revision. */
+  /** A copy that records every scan's revision, given the document's current revision. */
   public ScanChunk dated(long ofPaper) {
     List<Long> all =
         IntStream.range(0, scans.size()).mapToObj(at -> revisionOf(at, ofPaper)).toList();
@@ -51,9 +51,9 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
   }
 
   /**
-   * The sheet that was stored.
+   * Decodes a stored chunk.
    *
-   * @throws IllegalArgumentException when it is of no version that this build knows
+   * @throws IllegalArgumentException if it is malformed, or its version is unknown to this build
    */
   public static ScanChunk read(byte[] stored) {
     ByteBuffer bytes = ByteBuffer.wrap(stored);
@@ -79,7 +79,6 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
     }
   }
 
-  /** The bytes to be stored. */
   public byte[] write() {
     byte[] name = entrance.getBytes(UTF_8);
     byte[] runs = revisions.isEmpty() ? new byte[0] : writeRevisions();
@@ -90,7 +89,7 @@ public record ScanChunk(String entrance, List<Scan> scans, List<Long> revisions)
     return bytes.array();
   }
 
-  /** The sheet with more scans, as many of them as fit. */
+  /** A copy with as many of the given scans as fit. */
   public ScanChunk with(List<Scan> more) {
     List<Scan> all = new ArrayList<>(scans);
     all.addAll(more.subList(0, Math.min(more.size(), MOST - scans.size())));

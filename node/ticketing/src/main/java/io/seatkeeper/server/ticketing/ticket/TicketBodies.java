@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 public final class TicketBodies {
   private TicketBodies() {}
 
-  /** The tickets of an order, or of what a shop's server has booked under a text of its own. */
+  /**
+   * The tickets of an order, or of a booking that a shop's server made under its own identifier.
+   */
   @Json
   @ResponseSchema
   public record Tickets(
@@ -41,7 +43,7 @@ public final class TicketBodies {
       @ApiDoc("The number of tickets that were resold; absent for none.")
           @Nullable Integer resold) {}
 
-  /** One person's ticket. Texts are empty where there is nothing to say. */
+  /** One person's ticket. Missing texts are empty. */
   @Json
   @ResponseSchema(as = "AdmissionTicket")
   public record Ticket(
@@ -115,7 +117,6 @@ public final class TicketBodies {
       @ApiDoc("The valid tickets, transferred ones included, then the resold ones.")
           List<TicketHolder> items) {}
 
-  /** What a ticket cost. */
   @Json
   @ResponseSchema(
       "The ticket's price with its booking fee; absent if it was free or booked without an order.")
@@ -124,7 +125,7 @@ public final class TicketBodies {
       @ApiDoc("ISO 4217.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
-  /** What a ticket says of its show; null and empty for what nobody has told. */
+  /** An event's details on a ticket. Missing values are null or empty. */
   @Json
   @ResponseSchema
   public record TicketShow(
@@ -137,7 +138,6 @@ public final class TicketBodies {
       @ApiDoc("Empty if not set.") String town,
       @ApiDoc("The minimum age; absent for none.") @Nullable Integer ageLimit) {}
 
-  /** What a scanner needs to check tickets. */
   @Json
   @ResponseSchema
   public record PublicTicketKey(

@@ -47,12 +47,11 @@ public record TicketCode(
     requireBytes(seconds, 4);
   }
 
-  /** How codes name an event. */
   public static long eventNumber(String eventKey) {
     return hashed(eventKey, 4);
   }
 
-  /** How codes name an order, by its reference or the text that a shop's server booked with. */
+  /** Hashes an order's reference, or the identifier under which a shop's server booked. */
   public static long orderNumber(String reference) {
     return hashed(reference, 5);
   }
@@ -76,7 +75,7 @@ public record TicketCode(
     return bytes(text) != null;
   }
 
-  /** What a code says, or null when it is none or was not signed with the key's private half. */
+  /** Decodes a code; null if it is malformed or its signature is invalid. */
   public static @Nullable TicketCode verified(String text, PublicKey key) {
     byte[] code = bytes(text);
     if (code == null) {

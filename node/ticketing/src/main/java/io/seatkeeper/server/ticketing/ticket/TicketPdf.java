@@ -59,16 +59,16 @@ public final class TicketPdf {
     this.house = house;
   }
 
-  /** A document of A4 with valid tickets. */
+  /** Renders valid tickets on A4 sheets. */
   public byte[] print(List<Ticket> tickets, String buyer) {
     return print(tickets, buyer, false);
   }
 
   /**
-   * A document with valid tickets.
+   * Renders valid tickets.
    *
    * @param buyer the name to print; empty for none
-   * @param roll whether it is for a printer of receipts
+   * @param roll whether it is for a receipt printer
    */
   public byte[] print(List<Ticket> tickets, String buyer, boolean roll) {
     PdfDocument document =
@@ -95,7 +95,6 @@ public final class TicketPdf {
     return text == null ? null : OffsetDateTime.parse(text).toInstant();
   }
 
-  /** A part of a place's name with what it is. */
   private record Part(String label, String name) {}
 
   /** Prints on one page. */
@@ -109,7 +108,7 @@ public final class TicketPdf {
     private final Style plain;
     private final Style label;
 
-    /** Printers for receipts know no grey. */
+    /** Receipt printers cannot print grey. */
     Printer(PdfPage page, @Nullable PdfImage logo, String buyer, boolean roll) {
       this.buyer = buyer;
       this.page = page;
@@ -137,7 +136,7 @@ public final class TicketPdf {
       code(ticket, (ROLL.getWidth() - CODE) / 2, below - 6);
     }
 
-    /** Answers where the next thing may begin. */
+    /** Returns the y coordinate for the next content. */
     private float house(float top) {
       if (logo == null && house.name().isEmpty()) {
         return top;
@@ -153,7 +152,7 @@ public final class TicketPdf {
       return top - LOGO_HEIGHT;
     }
 
-    /** Answers where the next thing may begin. */
+    /** Returns the y coordinate for the next content. */
     private float show(Ticket ticket, float top) {
       TicketShow show = ticket.show();
       ZoneId zone = ZoneId.of(show.timeZone());

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record TicketPlace(int event, int object, int ordinal, String ticketType) {
   private static final Pattern NAME = Pattern.compile("([0-9]{1,8})-([0-9]{1,5})");
 
-  /** The places of lines as tickets name them that were never changed. */
+  /** The places of an unchanged order's lines. */
   static List<TicketPlace> of(List<OrderLine> lines) {
     List<TicketPlace> places = new ArrayList<>();
     Map<Long, Integer> counted = new HashMap<>();
@@ -34,7 +34,6 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
     return places;
   }
 
-  /** The same for another ticket type. */
   TicketPlace of(String otherType) {
     return new TicketPlace(event, object, ordinal, otherType);
   }
@@ -43,12 +42,11 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
     return new TicketPlace(event, object, other, ticketType);
   }
 
-  /** Whether another place's ticket has the same name. */
   boolean isNamedAs(TicketPlace other) {
     return event == other.event && object == other.object && ordinal == other.ordinal;
   }
 
-  /** What a link calls the ticket within its event and order: it never changes. */
+  /** The ticket's permanent name in links, unique within its event and order. */
   public String name() {
     return object + "-" + ordinal;
   }

@@ -36,7 +36,7 @@ public record TicketPlaces(
     former = List.copyOf(former);
   }
 
-  /** When the paid order last gave back a ticket of an event; empty if it never did. */
+  /** The time at which the paid order last returned a ticket of an event; empty if it never did. */
   public OptionalLong returnedWallMillis(int event) {
     return exchanges.stream()
         .filter(each -> each.returned.stream().anyMatch(line -> line.event() == event))
@@ -44,15 +44,15 @@ public record TicketPlaces(
         .max();
   }
 
-  /** What an order gave back, and got for it. */
+  /** The lines that an order returned, and those that it got instead. */
   public record Exchange(long wallMillis, List<OrderLine> returned, List<OrderLine> taken) {}
 
   /**
-   * A ticket that is not its owner's any more.
+   * A ticket that has been replaced.
    *
-   * @param now the place instead
-   * @param reusedWallMillis 0, or since when this name was the new place's: earlier releases named
-   *     all tickets of an area anew when one of them was given back
+   * @param now its replacement
+   * @param reusedWallMillis the time from which this name referred to the new place, or 0: earlier
+   *     releases renamed all tickets of an area when one was returned
    */
   public record Former(TicketPlace ticket, TicketPlace now, long reusedWallMillis) {
     /** Whether another person has the ticket now. A change of seats keeps a recipient's ordinal. */
@@ -61,10 +61,9 @@ public record TicketPlaces(
     }
   }
 
-  /** Tells areas from places for one person, whose tickets have one name each time. */
+  /** Distinguishes areas from single-person objects, whose tickets always have the same name. */
   @FunctionalInterface
   public interface Areas {
-    /** Whether an object has tickets for many people. */
     boolean has(int event, int object);
   }
 
@@ -82,8 +81,8 @@ public record TicketPlaces(
   /**
    * The places of an order that was changed.
    *
-   * @param first what it had at first
-   * @param lines what it has now
+   * @param first its original lines
+   * @param lines its current lines
    */
   public static TicketPlaces of(
       List<OrderLine> first, List<Exchange> exchanges, List<OrderLine> lines, Areas areas) {
@@ -91,7 +90,7 @@ public record TicketPlaces(
   }
 
   /**
-   * The same with its resales and transfers.
+   * The places of a changed order, with its resales and transfers.
    *
    * @param corrections all of the order's corrections; the exchanges are the last of them
    */
@@ -163,7 +162,6 @@ public record TicketPlaces(
     return reused;
   }
 
-  /** Somebody with a ticket. */
   private static final class Holder {
     private final List<TicketPlace> before = new ArrayList<>();
     private TicketPlace place;
@@ -181,12 +179,12 @@ public record TicketPlaces(
     }
   }
 
-  /** Follows everybody through the exchanges. */
+  /** Tracks each ticket holder through the exchanges. */
   private static final class Past {
     private final Areas areas;
     private final List<Holder> holders = new ArrayList<>();
 
-    /** How many tickets an area has had. */
+    /** The number of tickets ever issued for each area. */
     private final Map<Long, Integer> named = new HashMap<>();
 
     private final TicketHistory history;
@@ -284,7 +282,10 @@ public record TicketPlaces(
           : 0;
     }
 
-    /** The last one who got such a place: the first ones keep theirs longest, and recipients. */
+    /**
+     * The latest holder of such a place. Earlier holders and transfer recipients keep theirs
+     * longest.
+     */
     private @Nullable Holder last(TicketPlace place) {
       Holder found = null;
       for (Holder holder : holders) {

@@ -23,7 +23,7 @@ public final class TicketQrCode {
     }
   }
 
-  /** How many modules a side has. */
+  /** The number of modules per side. */
   public int size() {
     return modules.getWidth();
   }

@@ -14,24 +14,24 @@ import java.util.function.LongBinaryOperator;
  * <p>Uses neither clock nor log; confined to one thread.
  */
 final class AdmissionRateController {
-  /** With so many the door begins: a single node serves them with ease. */
+  /** The initial limit, which a single node serves easily. */
   static final int FIRST_INSIDE = 500;
 
   private static final int LEAST_INSIDE = 20;
   private static final double MORE = 1.05;
 
-  /** Slow answers show only seconds after a call: the last steps before them must be small. */
+  /** Latency rises only seconds after an admission, so each increase must be small. */
   private static final int MAX_MORE = 200;
 
   private static final double FEWER = 0.7;
 
-  /** Who was called longer ago has come, or will come late. */
+  /** Visitors called longer ago than this have arrived, or will arrive late. */
   private static final long PATIENCE_MILLIS = 15_000;
 
-  /** Who was called longer ago says nothing of those who are called now. */
+  /** Older calls do not predict the current turnout. */
   private static final long MEMORY_MILLIS = 90_000;
 
-  /** So many people say what share of them comes. */
+  /** The number of called visitors needed to estimate the turnout. */
   private static final int ENOUGH = 20;
 
   private static final double LEAST_SHARE = 0.05;
@@ -44,22 +44,22 @@ final class AdmissionRateController {
   private long lastCame;
   private int lastChoosing;
 
-  /** How many places were called at some time. */
+  /** The number of positions that had been called at a time. */
   private record Call(long millis, long called) {}
 
   /**
-   * What the door is to be moved to.
+   * The new admission limits.
    *
-   * @param called everybody in a place below it is called
-   * @param admitted how many may have come in through the line
+   * @param called all positions below this are called
+   * @param admitted the total number of visitors who may enter through the queue
    */
   record Step(long called, long admitted) {}
 
   /**
-   * A pace that goes on from where a room stands.
+   * Resumes from a waiting room's current state.
    *
-   * @param choosing how many are inside already
-   * @param came how many have come in through the line
+   * @param choosing the number of visitors inside
+   * @param came the total number who have entered through the queue
    */
   AdmissionRateController(int choosing, long came) {
     most = Math.max(FIRST_INSIDE, choosing);
@@ -67,17 +67,17 @@ final class AdmissionRateController {
     lastCame = came;
   }
 
-  /** How many people may choose places at once. */
+  /** The number of visitors who may choose seats at once. */
   int most() {
     return (int) most;
   }
 
   /**
-   * The next step.
+   * Computes the next limits.
    *
-   * @param nowMillis by a clock that never goes back
-   * @param quick whether holds were answered in time since the last step
-   * @param came how many have come in whose places lie between two numbers
+   * @param nowMillis monotonic time
+   * @param quick whether hold latency was on target since the last step
+   * @param came counts the arrivals within a range of positions
    */
   Step next(
       long nowMillis,
@@ -113,8 +113,8 @@ final class AdmissionRateController {
   }
 
   /**
-   * What nobody has tried is not known to be possible: more are let in when many were inside since
-   * the last step. Some may have their seats and be gone again.
+   * Raises the limit only if it was well used since the last step: untested capacity is unknown.
+   * Visitors who have already bought and left count too.
    */
   private void adapt(WaitingRoomStatistics figures, boolean quick) {
     long wereInside = lastChoosing + figures.came() - lastCame;
@@ -127,7 +127,7 @@ final class AdmissionRateController {
     lastCame = figures.came();
   }
 
-  /** The share of those who come, of all who were called some time ago; all, while nobody was. */
+  /** The share of earlier called visitors who arrived; 1 while the sample is too small. */
   private double share(long settled, LongBinaryOperator came) {
     long from = calls.getFirst().called();
     return settled - from < ENOUGH

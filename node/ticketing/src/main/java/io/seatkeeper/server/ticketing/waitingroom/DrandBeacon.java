@@ -41,12 +41,12 @@ public record DrandBeacon(
   private static final List<String> OTHER_RELAYS =
       List.of("drand.cloudflare.com", "api2.drand.sh", "api3.drand.sh");
 
-  /** So long after a draw's close its hash has reached everybody, also through a CDN. */
+  /** This long after a draw closes, its hash has reached everybody, even through a CDN. */
   private static final long LEAD_MILLIS = 10_000;
 
   private static final String SUITE = "BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
-  /** The beacon that a room names; null for none. */
+  /** Parses the form that a waiting room stores; null for an empty text. */
   public static @Nullable DrandBeacon named(String name) {
     if (name.isEmpty()) {
       return null;
@@ -56,7 +56,7 @@ public record DrandBeacon(
         parts[0], parts[1], Long.parseLong(parts[2]), Integer.parseInt(parts[3]));
   }
 
-  /** How a room names it. */
+  /** The form that a waiting room stores. */
   public String name() {
     return url + " " + publicKey + " " + genesisSeconds + " " + periodSeconds;
   }
@@ -76,12 +76,12 @@ public record DrandBeacon(
     return Math.max(0, Math.ceilDiv(since, periodSeconds * 1000L)) + 1;
   }
 
-  /** When a round is made. */
+  /** The time at which a round is published. */
   public long wallMillisOf(long round) {
     return (genesisSeconds + (round - 1) * periodSeconds) * 1000;
   }
 
-  /** Whether its key is one; takes some milliseconds. */
+  /** Takes a few milliseconds. */
   public boolean hasKey() {
     return key() != null;
   }
@@ -96,7 +96,6 @@ public record DrandBeacon(
     }
   }
 
-  /** Whether these bytes are what it has said in a round. */
   public boolean hasSaid(long round, byte[] signature) {
     BLS12_381G2Point key = key();
     try {
@@ -111,7 +110,7 @@ public record DrandBeacon(
     }
   }
 
-  /** What is signed in a round. */
+  /** The curve point that a round signs. */
   static ECPoint pointOf(long round) {
     byte[] message = WorkspaceKeys.sha256().digest(ByteBuffer.allocate(8).putLong(round).array());
     return HashToEllipticCurve.getInstance(

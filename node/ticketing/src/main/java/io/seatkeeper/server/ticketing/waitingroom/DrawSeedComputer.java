@@ -24,7 +24,7 @@ final class DrawSeedComputer implements AutoCloseable {
     this.beacons = beacons;
   }
 
-  /** The way from a line's hash to its seed. */
+  /** The computation of a seed from a queue's hash. */
   private final class Chain {
     private final @Nullable DrandBeacon beacon;
     private volatile boolean wanted = true;
@@ -59,7 +59,7 @@ final class DrawSeedComputer implements AutoCloseable {
     }
   }
 
-  /** What tells the seed of a closed draw; null while it is worked out. */
+  /** The command that records a closed draw's seed; null while it is being computed. */
   @Nullable RecordSeed seed(int event, QueueDraw draw, WaitingRoomSettings settings) {
     DrandBeacon beacon = settings.beacon().isEmpty() ? null : DrandBeacon.named(draw.beacon());
     Chain chain = chains.get(draw.line());
@@ -83,7 +83,7 @@ final class DrawSeedComputer implements AutoCloseable {
     }
   }
 
-  /** Gives up all draws but these: their seeds are known, or their rooms are gone. */
+  /** Cancels all other computations: their seeds are known, or their waiting rooms are gone. */
   void keep(Set<Bytes> lines) {
     chains.keySet().stream().filter(line -> !lines.contains(line)).toList().forEach(this::forget);
   }

@@ -13,23 +13,22 @@ import java.util.Locale;
 /**
  * A node's signed statement of the batches that joined a queue, so that it cannot deny them later.
  *
- * @param puzzle the room's: it tells this line from an earlier one of the same name
+ * @param puzzle the waiting room's, which distinguishes this queue from an earlier one of the same
+ *     name
  * @param first the number of the first of the batches
  * @param atMillis by the node's clock, since 1970
  */
 public record JoinBatchReceipt(
     String event, Bytes puzzle, long first, long atMillis, Kind kind, List<JoinBatch> batches) {
 
-  /** What is said of the batches. */
   public enum Kind {
-    /** To who joined: they are in a draw. */
+    /** Issued to those who joined: they are in a draw. */
     DRAWN,
-    /** To who joined: they stand in order of coming. */
+    /** Issued to those who joined: they are queued in order of arrival. */
     LATE,
-    /** To anybody who reads the list: they have joined. */
+    /** Issued to any reader of the list: the batches have joined. */
     LISTED;
 
-    /** What is said to who joined. */
     public static Kind of(boolean late) {
       return late ? LATE : DRAWN;
     }

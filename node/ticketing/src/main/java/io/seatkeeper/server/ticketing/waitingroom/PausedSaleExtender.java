@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PausedSaleExtender {
 
-  /** Enough for a look that comes late. */
+  /** Enough to cover a delayed run of the task. */
   static final long AHEAD_MILLIS = 6000;
 
   private final Map<Integer, Long> givenUntilLogMillis = new HashMap<>();
 
-  /** The time that those inside are to get now; null for none. */
+  /** The extension that admitted visitors are due now; null for none. */
   @Nullable AddTime due(ShardView view, EventView event, long logMillis) {
     if (event.sale().state() != SaleState.PAUSED
         || !VersionedFeature.FAIR_WAITING.isIn(view.behaviourVersion())
@@ -40,7 +40,6 @@ final class PausedSaleExtender {
         : new AddTime(event.event(), logMillis + AHEAD_MILLIS - given);
   }
 
-  /** The log has taken that time. */
   void given(AddTime time) {
     givenUntilLogMillis.computeIfPresent(time.event(), (_, until) -> until + time.millis());
   }

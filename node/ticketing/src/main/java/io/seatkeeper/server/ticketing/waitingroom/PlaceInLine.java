@@ -6,7 +6,7 @@ import io.seatkeeper.server.json.ApiDoc;
  * The result of joining a queue. Together with the secret behind the hashed queue entry, it is all
  * that is needed for admission. The node does not store it.
  *
- * @param batch the batch with which the slip joined
+ * @param batch the batch with which the entry joined
  * @param leaf its number in the batch
  * @param path the hashes that prove it, in base64url
  * @param before how many had joined before the batch
@@ -15,7 +15,9 @@ import io.seatkeeper.server.json.ApiDoc;
 public record PlaceInLine(
     int batch, int leaf, String path, long before, boolean late, Receipt receipt) {
 
-  /** What the node has signed of a batch: it proves the place, also against the organiser. */
+  /**
+   * The node's signed statement about a batch. It proves the position, even against the organiser.
+   */
   public record Receipt(
       @ApiDoc("The root of the batch's Merkle tree, in base64url.") String root,
       @ApiDoc("The number of people in the batch.") int people,

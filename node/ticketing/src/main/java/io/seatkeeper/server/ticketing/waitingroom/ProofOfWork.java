@@ -12,12 +12,11 @@ import java.util.List;
  * take about the same time for everyone; one large search does not.
  */
 public final class ProofOfWork {
-  /** How many numbers are to be found. */
   public static final int ANSWERS = 8;
 
   private ProofOfWork() {}
 
-  /** Whether the numbers solve a room's puzzle for a slip. */
+  /** Whether the numbers solve a waiting room's puzzle for a queue entry. */
   public static boolean isSolved(WaitingRoomSettings settings, byte[] slip, List<Long> answers) {
     if (settings.puzzleBits() == 0) {
       return true;

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * person.
  */
 public final class QueueJoinBatcher implements AutoCloseable {
-  /** How long slips are gathered. */
   static final long GATHER_MILLIS = 250;
 
   private final TimeSource time;
@@ -40,20 +39,19 @@ public final class QueueJoinBatcher implements AutoCloseable {
     /**
      * Sends a command and waits until it is durable.
      *
-     * @param command makes the command of the event's number
-     * @return the outcome, which is not a refusal
-     * @throws RuntimeException when it is refused, or nobody answers
+     * @param command builds the command from the event's number
+     * @return the outcome, which is never a rejection
+     * @throws RuntimeException if it is rejected, or the log does not respond
      */
     Outcome send(String event, IntFunction<RoomCommand> command) throws InterruptedException;
   }
 
-  /** Signs for a batch that the log has taken. */
+  /** Signs the receipt for a committed batch. */
   @FunctionalInterface
   public interface Signer {
     PlaceInLine.Receipt sign(String event, SlipsLogged logged, JoinBatch batch);
   }
 
-  /** An intake over the log of events. */
   public QueueJoinBatcher(RoomLog log, Signer signer, TimeSource time) {
     this.time = time;
     this.log = log;
@@ -61,11 +59,11 @@ public final class QueueJoinBatcher implements AutoCloseable {
   }
 
   /**
-   * Lets a slip join an event's line.
+   * Adds an entry to an event's queue.
    *
-   * @param then is told how to get the place, which is small to keep, or why there is none, on
-   *     another thread
-   * @return whether people are still taken; if not, nobody is told anything
+   * @param then called on another thread with the failure, or with a supplier of the position,
+   *     which is cheap to retain
+   * @return false if the batcher is closed; the callback is then never called
    */
   public boolean join(
       String event,
@@ -81,7 +79,7 @@ public final class QueueJoinBatcher implements AutoCloseable {
     return false;
   }
 
-  /** Who joins an event now. */
+  /** The batch that is being collected for an event. */
   private final class Gathering {
     private final String event;
     private final List<byte[]> slips = new ArrayList<>();
@@ -93,7 +91,7 @@ public final class QueueJoinBatcher implements AutoCloseable {
       this.event = event;
     }
 
-    /** Adds somebody, unless it is over. */
+    /** Returns false if the batch is already sealed. */
     synchronized boolean add(
         byte[] slip, BiConsumer<@Nullable Supplier<PlaceInLine>, @Nullable Throwable> then) {
       if (over) {

@@ -22,7 +22,6 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
   private static final int NAME_BYTES = 8;
   private static final Set<String> GMAIL = Set.of("gmail.com", "googlemail.com");
 
-  /** The secret of whoever reads a mail address. */
   public byte[] ofMail(String address) {
     String plain = NormalizedText.clean(address).toLowerCase(Locale.ROOT);
     int at = plain.lastIndexOf('@');
@@ -37,12 +36,11 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
                 : name + "@" + domain));
   }
 
-  /** The secret of whoever has a phone number, as E.164 writes it. */
+  /** The phone number must be in E.164 format. */
   public byte[] ofPhone(String phone) {
     return of("phone " + phone);
   }
 
-  /** The secret of whoever has the code with a number. */
   public byte[] ofCode(int code) {
     return of("code " + code);
   }

@@ -15,18 +15,13 @@ public final class QueueSpeedEstimator {
 
   private record Seen(long millis, long called) {}
 
-  /**
-   * Places that are called in a minute.
-   *
-   * @param least rather fewer than more
-   * @param most rather more than fewer
-   */
+  /** A low and a high estimate of the positions called per minute. */
   public record Range(long least, long most) {}
 
   /**
-   * Tells how many are called now, and asks how fast that goes; null while it is not known.
+   * Records the number of positions called so far, and returns the speed; null while unknown.
    *
-   * @param nowMillis by a clock that never goes back
+   * @param nowMillis monotonic time
    */
   public synchronized @Nullable Range tell(long nowMillis, long called) {
     if (!seen.isEmpty() && seen.getLast().called() > called) {

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecentJoins {
 
-  /** From so long before the close slips are remembered; a page asks again well within it. */
+  /** Entries are remembered from this long before the close. A page retries well within it. */
   public static final long BEFORE_MILLIS = 60_000;
 
-  /** The latest ones, in about 60 MB. */
+  /** About 60 MB. The oldest entries are evicted. */
   private static final int MOST = 250_000;
 
   private final TimeSource time;
@@ -31,13 +31,12 @@ public final class RecentJoins {
   private record Asked(int event, Bytes slip) {}
 
   /**
-   * What became of a slip.
+   * The result of an attempt to join.
    *
-   * @param place null when the log has not taken it, as far as is known
+   * @param place null if the entry is not known to be committed
    */
   public record Told(@Nullable Supplier<PlaceInLine> place, long nanos) {}
 
-  /** Remembers what a slip was told. */
   public synchronized void remember(int event, byte[] slip, @Nullable Supplier<PlaceInLine> place) {
     asked.putLast(new Asked(event, Bytes.copyOf(slip)), new Told(place, time.nanos()));
     if (asked.size() > MOST) {
@@ -45,12 +44,12 @@ public final class RecentJoins {
     }
   }
 
-  /** What a slip was told; null when it has not asked lately. */
+  /** Returns null if the entry made no recent attempt. */
   public synchronized @Nullable Told of(int event, byte[] slip) {
     return asked.get(new Asked(event, Bytes.copyOf(slip)));
   }
 
-  /** Forgets those whose draw has closed. */
+  /** Evicts the entries whose draw has closed. */
   public synchronized void tidy() {
     long since = time.nanos() - TimeUnit.MILLISECONDS.toNanos(BEFORE_MILLIS);
     while (!asked.isEmpty() && asked.firstEntry().getValue().nanos() - since < 0) {

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 public final class SeedDifficulty {
 
-  /** Whoever cheats has a quick machine, however slow this one is. */
+  /** An attacker has a fast machine, however slow this one is. */
   static final long LEAST_STEPS_A_SECOND = 4_000_000;
 
   private static final long STEPS_A_RUN = 250_000;
@@ -25,7 +25,7 @@ public final class SeedDifficulty {
 
   private SeedDifficulty() {}
 
-  /** Measured once, when it is first needed. Only a platform thread has a time of its own. */
+  /** Measured once, on first use. Only a platform thread has its own CPU time. */
   private static final class Measured {
     static final CompletableFuture<Long> STEPS_A_SECOND =
         CompletableFuture.supplyAsync(
@@ -33,7 +33,7 @@ public final class SeedDifficulty {
             work -> Thread.ofPlatform().name("seed-work").daemon().start(work));
   }
 
-  /** How many steps take so long on one core of this machine at its best. */
+  /** The number of steps that one core of this machine computes in the given time, at best. */
   public static long stepsFor(long millis) {
     long steps = Math.max(LEAST_STEPS_A_SECOND, Measured.STEPS_A_SECOND.join()) / 1000 * millis;
     return Math.min(Limits.CHAIN_STEPS, steps);

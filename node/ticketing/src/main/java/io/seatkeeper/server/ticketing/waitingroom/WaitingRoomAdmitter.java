@@ -18,18 +18,17 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingRoomAdmitter {
   private final Map<Integer, Door> doors = new HashMap<>();
 
-  /** A door that is being moved. */
   private static final class Door {
     private final AdmissionRateController pace;
 
-    /** The places of those who have come in, in that order. */
+    /** The queue positions of the visitors who have entered, in order of arrival. */
     private final LongArrayList positions = new LongArrayList();
 
     Door(WaitingRoomStatistics figures) {
       pace = new AdmissionRateController(figures.choosing(), figures.came());
     }
 
-    /** How many have come in whose places lie between two numbers. */
+    /** Counts the arrivals within a range of positions. */
     long came(long from, long until) {
       long came = 0;
       for (int at = 0; at < positions.size(); at++) {
@@ -50,10 +49,10 @@ public final class WaitingRoomAdmitter {
   }
 
   /**
-   * What to do about an event's door now; null when it stands as it should.
+   * The command that raises an event's admission limits; null if none is needed.
    *
-   * @param nowMillis by a clock that never goes back
-   * @param quick whether holds were answered in time since the last call
+   * @param nowMillis monotonic time
+   * @param quick whether hold latency was on target since the last call
    */
   public @Nullable MoveDoor move(ShardView view, EventView event, long nowMillis, boolean quick) {
     WaitingRoomView room = event.room();

@@ -50,13 +50,13 @@ public final class WaitingRoomTask implements AutoCloseable {
   private final Map<Shard, Set<Bytes>> undrawn = new HashMap<>();
   private @Nullable ScheduledTask upkeep;
 
-  /** What only the leader of a shard does. */
+  /** The state that only a shard's leader keeps. */
   private record Led(WaitingRoomAdmitter doors, PausedSaleExtender clocks) {}
 
   /**
-   * A keeper of the rooms on these shards.
+   * Creates the task.
    *
-   * @param quick whether this node has answered holds in time lately
+   * @param quick whether this node's recent hold latency is on target
    */
   public WaitingRoomTask(
       ShardRouter shards, BooleanSupplier quick, DrandClient beacons, TimeSource time) {
@@ -98,7 +98,7 @@ public final class WaitingRoomTask implements AutoCloseable {
     }
   }
 
-  /** In doubt the time is given once more. */
+  /** If the outcome is unknown, the extension is granted again. */
   private static boolean isDone(CompletableFuture<Reply> reply) throws InterruptedException {
     try {
       return reply.get(PausedSaleExtender.AHEAD_MILLIS, TimeUnit.MILLISECONDS).outcome()

@@ -23,7 +23,6 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
   private static final String CONTENTS = "contents.txt";
   private static final String ALONE = "alone/";
 
-  /** Those of these modules. */
   static BundledFiles of(Map<String, PageFile> own) {
     BundledFiles files = new BundledFiles(new HashMap<>(), new HashMap<>());
     if (BundledFiles.class.getResource(FOLDER + CONTENTS) == null) {
@@ -39,10 +38,10 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
   }
 
   /**
-   * What the files are called; none when they were made of other modules, as it is while somebody
-   * works on these.
+   * Returns the bundles' names; none if they were built from other versions of the modules, as
+   * during development.
    *
-   * @param contents a line for each file, then one for each module with its SHA-256
+   * @param contents a line for each bundle, then one for each module with its SHA-256
    */
   static List<String> names(String contents, Map<String, PageFile> own) {
     List<String> names = new ArrayList<>();

@@ -23,7 +23,7 @@ public final class GzippedFile {
     return Buffer.buffer(PageFile.compress(plain.getBytes()));
   }
 
-  /** Two who ask first at the same time both do the work. */
+  /** Concurrent first calls may each compress the file. */
   public Buffer bytes() {
     Buffer known = gzip;
     if (known == null) {

@@ -6,7 +6,9 @@ import java.util.stream.Collectors;
 
 /** The import map that tells browsers where to find libraries imported by name. */
 public final class ImportMap {
-  /** What modules get as {@code lit}: texts that go on changing when a browser translates them. */
+  /**
+   * The module imported as {@code lit}: it keeps texts updating after a browser translates them.
+   */
   private static final String LASTING_LIT = "/page/lasting-lit.js";
 
   public static final String JSON = write();

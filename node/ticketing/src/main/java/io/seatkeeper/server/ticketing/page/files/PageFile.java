@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PageFile(
     String contentType, Buffer plain, GzippedFile gzip, String etag, boolean forever) {
-  /** Begins the query of an address that names the content. */
+  /** The prefix of a query that names the content's version. */
   public static final String VERSION = "v=";
 
   private static final int ETAG_START = 3;
@@ -32,7 +32,7 @@ public record PageFile(
     return new PageFile(contentType, plain, new GzippedFile(plain), etagOf(digest), forever);
   }
 
-  /** Names the content in an address. */
+  /** A short content hash for URLs. */
   public String version() {
     return etag.substring(ETAG_START, ETAG_START + VERSION_CHARS);
   }
@@ -42,7 +42,7 @@ public record PageFile(
     return forever || (VERSION + version()).equals(query);
   }
 
-  /** The same at a path whose content never changes. */
+  /** A copy for a path whose content never changes. */
   PageFile keptForever() {
     return new PageFile(contentType, plain, gzip, etag, true);
   }

@@ -31,7 +31,7 @@ public final class PageSourceFiles {
           "samples",
           "door");
 
-  /** What reads QR codes comes from a module of its own. */
+  /** The QR code reader, which a separate Maven module builds. */
   private static final String PICTURE_READER = "picture-reader.js";
 
   /** Locates the pages' jar or folder on the class path. */
@@ -39,7 +39,7 @@ public final class PageSourceFiles {
 
   private PageSourceFiles() {}
 
-  /** What browsers load besides the documents, by its path. */
+  /** Reads all files except the HTML documents, by URL path. */
   public static Map<String, PageFile> all() {
     try {
       URL anchor =

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 public record StaticFiles(String folder, Map<String, PageFile> files) {
   public static final String PAGE = "/page/";
 
-  /** Only beside the door's page they may answer for it, and start without a network. */
+  /** Served beside the check-in page: only there can they control it, and start offline. */
   public static final List<String> DOOR_WORKERS = List.of("/door-worker.js", "/door-reader.js");
 
   private static final int NAME_BYTES = 6;

@@ -11,13 +11,13 @@ import java.util.Properties;
 /**
  * A browser library that comes as a WebJar.
  *
- * @param artifact what the WebJar is called
- * @param module what modules import it as
+ * @param artifact the WebJar's artifact ID
+ * @param module its import specifier
  * @param entry the file that the bare module name stands for
  * @param others the other files that are loaded
  */
 public record WebLibrary(String artifact, String module, String entry, List<String> others) {
-  /** Lit and what it is made of, the plots of the box office, and what reads plans in PDF. */
+  /** Lit and its dependencies, the box office's plots, and the reader for PDF plans. */
   static final List<WebLibrary> ALL =
       List.of(
           new WebLibrary(
@@ -45,7 +45,7 @@ public record WebLibrary(String artifact, String module, String entry, List<Stri
               "legacy/build/pdf.min.mjs",
               List.of("legacy/build/pdf.worker.min.mjs")));
 
-  /** The path that its files are served under, with its version, so that it can be kept. */
+  /** The URL prefix of its files, which includes the version so that they can be cached. */
   String base() {
     return "/webjars/" + artifact + "/" + version() + "/";
   }
