@@ -22,7 +22,8 @@ final class PaymentApprovalOrderExtender {
 
   private PaymentApprovalOrderExtender() {}
 
-  static void give(PaymentOrderAccess orders, OrderName name, Ordered ordered, Standing standing)
+  static void extendIfNeeded(
+      PaymentOrderAccess orders, OrderName name, Ordered ordered, Standing standing)
       throws InterruptedException {
     if (isNeeded(ordered, standing)) {
       give(orders, name, ordered, wantedMillis(ordered));

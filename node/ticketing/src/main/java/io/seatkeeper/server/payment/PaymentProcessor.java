@@ -281,7 +281,7 @@ public final class PaymentProcessor implements AutoCloseable {
     for (int steps = 0; steps < MAX_STEPS; steps++) {
       NextPaymentStep.Step step = NextPaymentStep.next(ordered.order(), standing);
       if (step == NextPaymentStep.Step.NOTHING) {
-        PaymentApprovalOrderExtender.give(orders, name, ordered, standing);
+        PaymentApprovalOrderExtender.extendIfNeeded(orders, name, ordered, standing);
         return standing;
       }
       PaymentOrderAccess.Step logged = logged(step, standing, key);

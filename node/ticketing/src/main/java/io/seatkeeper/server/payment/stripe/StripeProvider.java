@@ -1,11 +1,8 @@
 package io.seatkeeper.server.payment.stripe;
 
 import com.stripe.exception.AuthenticationException;
-import com.stripe.exception.CardException;
-import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
-import com.stripe.model.StripeError;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -24,13 +21,7 @@ import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.ProviderChoice;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.payment.Standing;
-import io.seatkeeper.server.payment.Standing.Authorised;
-import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
-import io.seatkeeper.server.payment.Standing.Declined;
-import io.seatkeeper.server.payment.Standing.GivenUp;
 import io.seatkeeper.server.payment.Standing.Pending;
-import io.seatkeeper.server.payment.Standing.Returned;
-import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
@@ -53,18 +44,11 @@ public final class StripeProvider implements PaymentProvider {
   private static final Logger LOG = LoggerFactory.getLogger(StripeProvider.class);
 
   private static final long PATIENCE_MILLIS = 5_000;
-
-  /** A bank may take this long, and no buyer should be charged after the seats are gone. */
-  private static final long LEAST_MILLIS = 8_000;
-
   private static final long HURRY_MILLIS = 180_000;
   private static final String TOKEN = "ctoken_";
   private static final String PAYMENT = "pi_";
   private static final Set<String> DISPUTED = Set.of("charge_disputed", "refund_disputed_payment");
-  private static final String MISSING = "resource_missing";
   private static final String SECRET = "pi_[0-9A-Za-z]{1,100}_secret_[0-9A-Za-z]{1,100}";
-  private static final String UNPAID = "requires_payment_method";
-  private static final String UNEXPECTED = "payment_intent_unexpected_state";
 
   private final Mode mode;
   private final CardForm cardForm;
@@ -72,6 +56,7 @@ public final class StripeProvider implements PaymentProvider {
   private final AccountErrorCounter counter;
   private final StripeApiClient client;
   private final StripeRefunds refunds;
+  private final StripePaymentIntents intents;
   private final PaymentStatusCache known = new PaymentStatusCache();
   private final StaleAuthorisationSweep sweep;
   private final StripeEvents events;
@@ -92,6 +77,7 @@ public final class StripeProvider implements PaymentProvider {
         new StripeApiClient(
             settings.keys(), settings.api(), settings.callsPerSecond(), clock, counter);
     this.refunds = new StripeRefunds(client);
+    this.intents = new StripePaymentIntents(mode, counter, client, refunds, known);
     this.sweep =
         new StaleAuthorisationSweep(client, known, settings.sweepEvery(), () -> lookout, scheduler);
     this.events = new StripeEvents(mode == Mode.LIVE, client, known);
@@ -175,14 +161,6 @@ public final class StripeProvider implements PaymentProvider {
         });
   }
 
-  private PaymentIntent make(Charge charge) throws StripeException, InterruptedException {
-    try {
-      return client.make(charge);
-    } catch (InvalidRequestException _) {
-      throw NotDoneException.refused();
-    }
-  }
-
   @Override
   public void follow(Lookout other) {
     lookout = other;
@@ -209,22 +187,7 @@ public final class StripeProvider implements PaymentProvider {
       known.doubt(charge.name(), begun);
       return new Pending();
     }
-    return order(
-        charge,
-        () -> {
-          PaymentIntent made = begun.isEmpty() ? make(charge) : client.read(begun);
-          known.doubt(charge.name(), made.getId());
-          boolean fresh = made.getStatus().equals(UNPAID) && made.getLastPaymentError() == null;
-          boolean mayEnd = charge.name().difference().isEmpty();
-          if (fresh && mayEnd && charge.remainingMillis() < LEAST_MILLIS) {
-            throw NotDoneException.tooLate();
-          }
-          if (fresh) {
-            return pay(charge, made.getId(), card);
-          }
-          Standing before = learn(charge, made);
-          return before instanceof Declined ? decline(charge, made.getId()) : before;
-        });
+    return order(charge, () -> intents.authorise(charge, begun, card));
   }
 
   /**
@@ -235,115 +198,15 @@ public final class StripeProvider implements PaymentProvider {
     return charge.remainingMillis() < HURRY_MILLIS ? 2 * PATIENCE_MILLIS : PATIENCE_MILLIS;
   }
 
-  private Standing pay(Charge charge, String payment, Card card)
-      throws StripeException, InterruptedException {
-    try {
-      PaymentIntent confirmed = client.confirm(payment, card.number());
-      counter.knownToken();
-      return learn(charge, confirmed);
-    } catch (CardException e) {
-      counter.knownToken();
-      LOG.debug("{} was declined: {}", charge.name(), e.getCode());
-      return decline(charge, payment);
-    } catch (InvalidRequestException e) {
-      if (MISSING.equals(e.getCode())) {
-        counter.unknownToken(charge.name(), e);
-        throw NotDoneException.unknownToken();
-      }
-      PaymentIntent told = intentIn(e);
-      // Another node may have paid with the same token a moment ago.
-      PaymentIntent now = told == null ? client.read(payment) : told;
-      if (told != null || !now.getStatus().equals(UNPAID)) {
-        return learn(charge, now);
-      }
-      LOG.error(
-          "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every"
-              + " buyer",
-          e.getCode(),
-          e.getRequestId());
-      return decline(charge, payment);
-    }
-  }
-
-  /** Cancels a declined payment: anyone with its secret could otherwise pay it hours later. */
-  private Standing decline(Charge charge, String payment)
-      throws StripeException, InterruptedException {
-    Standing after = end(charge, payment);
-    if (!(after instanceof GivenUp)) {
-      return after;
-    }
-    Standing declined = new Declined();
-    known.learn(charge.name(), payment, declined);
-    return declined;
-  }
-
-  private Standing end(Charge charge, String payment) throws StripeException, InterruptedException {
-    try {
-      return learn(charge, client.cancel(payment));
-    } catch (InvalidRequestException e) {
-      return learn(charge, intentOf(e, payment));
-    }
-  }
-
-  /** Stripe rejects a step that comes too late, and includes the payment's state in the error. */
-  private PaymentIntent intentOf(InvalidRequestException late, String payment)
-      throws StripeException, InterruptedException {
-    PaymentIntent now = intentIn(late);
-    if (now == null && !UNEXPECTED.equals(late.getCode())) {
-      throw late;
-    }
-    return now == null ? client.read(payment) : now;
-  }
-
-  private static @Nullable PaymentIntent intentIn(InvalidRequestException late) {
-    StripeError error = late.getStripeError();
-    return error == null || !UNEXPECTED.equals(error.getCode()) ? null : error.getPaymentIntent();
-  }
-
-  private Standing learn(Charge charge, PaymentIntent intent) {
-    if (intent.getLivemode() != (mode == Mode.LIVE)) {
-      throw new IllegalStateException("the mode of Stripe's response does not match the keys");
-    }
-    Standing standing = standing(charge, intent);
-    known.learn(charge.name(), intent.getId(), standing);
-    return standing;
-  }
-
-  private static Standing standing(Charge charge, PaymentIntent intent) {
-    String payment = intent.getId();
-    return switch (intent.getStatus()) {
-      case "requires_capture" -> new Authorised(payment);
-      case "succeeded" -> new Taken(payment);
-      case "canceled" -> new GivenUp(payment);
-      case "requires_action" -> new AwaitsBuyer(intent.getClientSecret());
-      case UNPAID ->
-          intent.getLastPaymentError() == null
-              ? new Pending()
-              : payment.equals(charge.payment()) ? new GivenUp(payment) : new Declined();
-      // Also words that Stripe may have one day.
-      default -> new Pending();
-    };
-  }
-
   @Override
   public Standing capture(Charge charge) throws InterruptedException {
-    return ask(
-        charge,
-        () -> {
-          try {
-            return learn(charge, client.capture(charge.payment()));
-          } catch (InvalidRequestException e) {
-            return learn(charge, intentOf(e, charge.payment()));
-          } catch (CardException e) {
-            return learn(charge, client.read(charge.payment()));
-          }
-        });
+    return ask(charge, () -> intents.capture(charge));
   }
 
   @Override
   public Standing giveUp(Charge charge) throws InterruptedException {
     String payment = paymentOf(charge);
-    return payment.isEmpty() ? new Unknown() : ask(charge, () -> end(charge, payment));
+    return payment.isEmpty() ? new Unknown() : ask(charge, () -> intents.end(charge, payment));
   }
 
   /**
@@ -366,29 +229,13 @@ public final class StripeProvider implements PaymentProvider {
     String payment = paymentOf(charge);
     return payment.isEmpty()
         ? new Unknown()
-        : ask(charge, () -> learn(charge, client.read(payment)));
+        : ask(charge, () -> intents.learn(charge, client.read(payment)));
   }
 
   @Override
   public Standing refund(Charge charge) throws InterruptedException {
     String payment = paymentOf(charge);
-    return payment.isEmpty() ? new Unknown() : order(charge, () -> returned(charge, payment));
-  }
-
-  private Standing returned(Charge charge, String payment)
-      throws StripeException, InterruptedException {
-    PaymentIntent intent = client.read(payment);
-    Standing standing = learn(charge, intent);
-    if (!(standing instanceof Taken)) {
-      return standing;
-    }
-    String refund = refunds.whole(charge, intent);
-    if (refund == null) {
-      return standing;
-    }
-    Standing returned = new Returned(payment, refund);
-    known.learn(charge.name(), payment, returned);
-    return returned;
+    return payment.isEmpty() ? new Unknown() : order(charge, () -> intents.returned(charge, payment));
   }
 
   @Override
@@ -421,7 +268,7 @@ public final class StripeProvider implements PaymentProvider {
       PaymentIntent shown = client.read(approval.substring(0, approval.indexOf("_secret_")));
       Map<String, String> names = shown.getMetadata();
       if (names != null && charge.idempotencyId().equals(names.get(StripeApiClient.PAYMENT))) {
-        learn(charge, shown);
+        intents.learn(charge, shown);
       }
     } catch (StripeException e) {
       LOG.debug(

@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.exchange.OwnOrigin;
+import io.seatkeeper.server.ticketing.page.files.PageResponses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -130,6 +131,6 @@ final class EventListingHandler {
         .response()
         .putHeader(HttpHeaders.CACHE_CONTROL, "private, no-cache")
         .putHeader(HttpHeaders.VARY, HttpHeaders.ACCEPT_LANGUAGE);
-    PageHandler.end(request, type, Buffer.buffer(body));
+    PageResponses.sendBody(request, type, Buffer.buffer(body));
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import static io.seatkeeper.server.ticketing.page.files.PageResponses.ORDER_PATH;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Command.Mode;
@@ -8,11 +9,11 @@ import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
+import io.seatkeeper.server.ticketing.page.files.PageResponses;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -47,12 +48,10 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   private static final String LIVE_KEY = "pk_live_";
   private static final String SHOP = "shop=";
-  private static final String ORDER_PATH = "/o/";
 
   /** Never the name of a ticket. */
   private static final String RECEIPT = "receipt";
 
-  private static final String TICKET_WORKER = "/page/ticket-worker.js";
   private static final String BOX_OFFICE = "/admin";
   private static final Set<String> BOX_OFFICE_PATHS = Set.of(BOX_OFFICE, "/admin/cluster");
   private static final String CARD_TEST = "/admin/cards";
@@ -136,13 +135,13 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     response.putHeader("referrer-policy", "no-referrer");
     if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
       response.putHeader(HttpHeaders.ALLOW, "GET, HEAD");
-      text(request, 405, ONLY_READ);
+      PageResponses.sendText(request, 405, ONLY_READ);
       return;
     }
     String path = String.valueOf(request.path());
     PageFile file = file(path);
     if (file != null) {
-      send(request, file);
+      PageResponses.sendFile(request, file, origins);
     } else {
       sendDocument(request, path);
     }
@@ -171,7 +170,6 @@ public final class PageHandler implements Handler<HttpServerRequest> {
               send(
                   request,
                   lost.document(),
-                  VisitorLanguage.of(request),
                   Map.of(),
                   Map.of("legal", legal),
                   null));
@@ -180,7 +178,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     } else if (path.equals(CARD_TEST)) {
       // Only here may the provider's script run in the box office.
       CardForm cards = policy.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);
-      send(request, boxOfficeDocument, VisitorLanguage.of(request), Map.of(), Map.of(), cards);
+      send(request, boxOfficeDocument, Map.of(), Map.of(), cards);
     } else if (path.equals(DOOR)) {
       send(request, doorDocument, Map.of());
     } else if (!event.isEmpty()) {
@@ -199,7 +197,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
           ticketDocument,
           Map.of("event", ticket.get(0), "order", ticket.get(1), "ticket", ticket.get(2)));
     } else {
-      text(request, 404, NOT_FOUND);
+      PageResponses.sendText(request, 404, NOT_FOUND);
     }
   }
 
@@ -250,7 +248,6 @@ public final class PageHandler implements Handler<HttpServerRequest> {
             send(
                 request,
                 lineDocument,
-                VisitorLanguage.of(request),
                 Map.of("event", event, "key", key, "shop", shop),
                 Map.of("cards", attributes(cards), "mails", lost.attribute(), "legal", legal),
                 cards));
@@ -263,7 +260,6 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     send(
         request,
         eventDocument,
-        VisitorLanguage.of(request),
         Map.of("event", event, "key", key),
         Map.of(
             "head",
@@ -281,7 +277,6 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     send(
         request,
         orderDocument,
-        VisitorLanguage.of(request),
         Map.of("event", event, "order", order, "key", key),
         Map.of("cards", attributes(cards), "mails", lost.attribute()),
         cards);
@@ -311,7 +306,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     } else {
       String pass = shops.freePass(event);
       request.response().putHeader(HttpHeaders.LOCATION, shop.with(pass));
-      text(request, 302, SEE_SHOP);
+      PageResponses.sendText(request, 302, SEE_SHOP);
     }
   }
 
@@ -352,84 +347,16 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   private void send(HttpServerRequest request, PageDocument document, Map<String, String> names) {
-    send(request, document, VisitorLanguage.of(request), names, Map.of(), null);
+    send(request, document, names, Map.of(), null);
   }
 
   private void send(
       HttpServerRequest request,
       PageDocument document,
-      String language,
       Map<String, String> names,
       Map<String, String> markup,
       @Nullable CardForm cards) {
-    HttpServerResponse response = request.response();
-    response.putHeader("content-security-policy", document.policy(cards));
-    if (!response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
-      response.putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
-    }
-    byte[] html = document.html(texts, language, names, markup);
-    end(
-        request,
-        "text/html; charset=utf-8",
-        Buffer.buffer(compresses(request) ? PageFile.compress(html) : html));
-  }
-
-  private void send(HttpServerRequest request, PageFile file) {
-    HttpServerResponse response = request.response();
-    origins.permit(request.getHeader(HttpHeaders.ORIGIN), response.headers());
-    // The map runs on pages of other origins, which may have shut others out.
-    response.putHeader("cross-origin-resource-policy", "cross-origin");
-    boolean compressed = compresses(request);
-    response
-        .putHeader(HttpHeaders.ETAG, file.etag())
-        .putHeader(
-            HttpHeaders.CACHE_CONTROL,
-            file.isExact(request.query())
-                ? "public, max-age=31536000, immutable"
-                : CacheHeaders.MOMENT);
-    if (file.etag().equals(request.getHeader(HttpHeaders.IF_NONE_MATCH))) {
-      response.headers().remove(HttpHeaders.CONTENT_ENCODING);
-      response.setStatusCode(304).end();
-      return;
-    }
-    if (request.path().equals(TICKET_WORKER)) {
-      response.putHeader("service-worker-allowed", ORDER_PATH);
-    }
-    end(request, file.contentType(), compressed ? file.gzip().bytes() : file.plain());
-  }
-
-  /** Returns whether to compress the response, and sets the headers accordingly. */
-  private static boolean compresses(HttpServerRequest request) {
-    // In one line: some caches read only the last of several.
-    String others = request.response().headers().get(HttpHeaders.VARY);
-    request
-        .response()
-        .putHeader(HttpHeaders.VARY, (others == null ? "" : others + ", ") + "accept-encoding");
-    String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
-    boolean compressed = accepted != null && accepted.contains("gzip");
-    if (compressed) {
-      request.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
-    }
-    return compressed;
-  }
-
-  private static void text(HttpServerRequest request, int status, byte[] text) {
-    request
-        .response()
-        .setStatusCode(status)
-        .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
-    end(request, "text/plain; charset=utf-8", Buffer.buffer(text));
-  }
-
-  static void end(HttpServerRequest request, String contentType, Buffer body) {
-    HttpServerResponse response = request.response();
-    response
-        .putHeader(HttpHeaders.CONTENT_TYPE, contentType)
-        .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
-    if (request.method().equals(HttpMethod.HEAD)) {
-      response.end();
-    } else {
-      response.end(body);
-    }
+    byte[] html = document.html(texts, VisitorLanguage.of(request), names, markup);
+    PageResponses.sendHtml(request, document.policy(cards), html);
   }
 }

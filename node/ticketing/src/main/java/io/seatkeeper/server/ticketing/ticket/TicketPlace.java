@@ -34,7 +34,7 @@ public record TicketPlace(int event, int object, int ordinal, String ticketType)
     return places;
   }
 
-  TicketPlace of(String otherType) {
+  TicketPlace withTicketType(String otherType) {
     return new TicketPlace(event, object, ordinal, otherType);
   }
 

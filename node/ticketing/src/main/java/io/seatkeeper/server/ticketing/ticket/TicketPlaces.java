@@ -259,7 +259,7 @@ public record TicketPlaces(
         } else {
           // Only the price has changed: the ticket is still good.
           leaving.remove(stays);
-          stays.place = stays.place.of(place.ticketType());
+          stays.place = stays.place.withTicketType(place.ticketType());
           holders.add(stays);
         }
       }
