@@ -79,15 +79,15 @@ public final class BuyerEndpoints {
       CheckoutGuard limits,
       MarketingConsents consents,
       MailGuard guard) {
-    this.guard = guard;
+    this.orders = orders;
+    this.people = people;
+    this.policy = policy;
+    this.service = service;
     this.form = form;
     this.limits = limits;
     this.consents = consents;
-    this.orders = orders;
-    this.people = people;
+    this.guard = guard;
     this.recipients = new ReceiptRecipientStore(people);
-    this.policy = policy;
-    this.service = service;
   }
 
   public List<Route> routes() {

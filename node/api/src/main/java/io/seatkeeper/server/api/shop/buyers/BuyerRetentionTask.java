@@ -64,13 +64,13 @@ public final class BuyerRetentionTask {
       BuyerRetentionPolicy policy,
       CheckoutGuard limits,
       TimeSource time) {
-    this.limits = limits;
-    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.people = people;
-    this.recipients = new ReceiptRecipientStore(people);
     this.policy = policy;
+    this.limits = limits;
+    this.time = time;
+    this.recipients = new ReceiptRecipientStore(people);
   }
 
   public ScheduledTask start(Scheduler scheduler) {

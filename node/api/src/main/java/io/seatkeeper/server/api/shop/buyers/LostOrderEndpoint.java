@@ -37,11 +37,11 @@ public final class LostOrderEndpoint {
       TrustedProxies proxies,
       TimeSource time,
       MailGuard guard) {
-    this.guard = guard;
-    this.time = time;
     this.lost = lost;
     this.service = service;
     this.proxies = proxies;
+    this.time = time;
+    this.guard = guard;
   }
 
   public Route route() {

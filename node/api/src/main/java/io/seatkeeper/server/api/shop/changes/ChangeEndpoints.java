@@ -59,9 +59,9 @@ final class ChangeEndpoints implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   ChangeEndpoints(ChangeFeed feed, EventDirectory events, TimeSource time) {
-    this.time = time;
     this.feed = feed;
     this.events = events;
+    this.time = time;
   }
 
   private record Asked(ChangeFilter interest, ChangeFeedCursor after, int limit) {}

@@ -67,8 +67,8 @@ final class DocumentChangeSource implements ChangeSource {
 
   DocumentChangeSource(Books books, FeedIndex index, Position after, ChangeFilter filter) {
     this.books = books;
-    this.filter = filter;
     this.position = after;
+    this.filter = filter;
     this.lastRevision = books.catalogue.read(ShardView::paperRevision);
     for (String folder : lastRevision < after.index() ? List.<String>of() : books.folders()) {
       if (filter.types().wanted().stream().anyMatch(type -> type.startsWith(books.type(folder)))) {

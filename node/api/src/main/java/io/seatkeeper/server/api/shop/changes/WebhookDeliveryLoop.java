@@ -56,11 +56,11 @@ final class WebhookDeliveryLoop {
       WebhookSender sender,
       BackgroundBudget.Share budget,
       TimeSource time) {
-    this.time = time;
     this.store = store;
     this.feed = feed;
     this.sender = sender;
     this.budget = budget;
+    this.time = time;
     this.caughtUpNanos = time.nanos();
   }
 

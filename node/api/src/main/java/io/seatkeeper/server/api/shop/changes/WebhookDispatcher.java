@@ -49,12 +49,12 @@ final class WebhookDispatcher implements AutoCloseable {
       BackgroundBudget.Share budget,
       MetricRegistry metricRegistry,
       TimeSource time) {
-    this.time = time;
     this.store = store;
     this.feed = feed;
     this.catalogue = catalogue;
-    this.sender = new WebhookSender(store, workers, threads, failed, time);
     this.budget = budget;
+    this.time = time;
+    this.sender = new WebhookSender(store, workers, threads, failed, time);
     metricRegistry.gauge(
         "webhook.lag.seconds",
         "Lag of the slowest webhook behind the change feed, on the sending node",

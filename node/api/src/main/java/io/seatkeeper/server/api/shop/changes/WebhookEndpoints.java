@@ -54,10 +54,10 @@ final class WebhookEndpoints {
 
   WebhookEndpoints(
       WebhookStore store, ChangeFeed feed, WebhookUrlPolicy webhookUrlPolicy, TimeSource time) {
-    this.time = time;
     this.store = store;
     this.feed = feed;
     this.webhookUrlPolicy = webhookUrlPolicy;
+    this.time = time;
   }
 
   List<Route> routes() {

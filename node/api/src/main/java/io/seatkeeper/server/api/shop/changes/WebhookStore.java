@@ -90,8 +90,8 @@ public final class WebhookStore {
 
   WebhookStore(
       Shard catalogue, DocumentStores stores, TimeSource time, WebhookClient webhookClient) {
-    this.time = time;
     this.catalogue = catalogue;
+    this.time = time;
     this.webhookClient = webhookClient;
     this.hooks = stores.of(WEBHOOKS);
     this.progress = stores.of(DELIVERIES);

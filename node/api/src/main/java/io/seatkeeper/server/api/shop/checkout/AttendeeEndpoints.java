@@ -66,10 +66,10 @@ final class AttendeeEndpoints {
     this.personalData = personalData;
     this.events = events;
     this.archive = archive;
-    this.holders = holders;
     this.shows = shows;
     this.settings = settings;
     this.consents = consents;
+    this.holders = holders;
   }
 
   List<Route> routes() {

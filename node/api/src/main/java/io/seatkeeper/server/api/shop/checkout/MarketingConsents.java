@@ -74,11 +74,11 @@ public final class MarketingConsents {
       BuyerRetentionPolicy retention,
       OrganiserProfileStore profiles,
       PageTexts texts) {
+    this.catalogue = catalogue;
+    this.people = people;
+    this.time = time;
     this.orders = orders;
     this.retention = retention;
-    this.catalogue = catalogue;
-    this.time = time;
-    this.people = people;
     this.profiles = profiles;
     this.texts = texts;
   }

@@ -66,13 +66,13 @@ public final class EventReminders {
       NotificationService service,
       DocumentStore<Reminder> own,
       TimeSource time) {
-    this.time = time;
     this.events = events;
     this.schedule = schedule;
     this.calledOff = calledOff;
     this.people = people;
     this.service = service;
     this.own = own;
+    this.time = time;
   }
 
   /** Returns the workspace's lead time for reminders; 0 if they are off. */

@@ -73,14 +73,14 @@ public final class NotificationService {
       AbandonedMails abandoned,
       ContactMails contacts,
       TicketPlaceLookup places) {
-    this.places = places;
-    this.contacts = contacts;
-    this.abandoned = abandoned;
     this.orders = orders;
     this.people = people;
     this.mail = mail;
     this.policy = policy;
     this.server = server;
+    this.abandoned = abandoned;
+    this.contacts = contacts;
+    this.places = places;
   }
 
   public boolean sends() {

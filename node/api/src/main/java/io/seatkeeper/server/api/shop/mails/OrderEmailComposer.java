@@ -64,18 +64,18 @@ public final class OrderEmailComposer {
       ContactMails contacts,
       MailGuard guard,
       Restores restores) {
-    this.guard = guard;
-    this.contacts = contacts;
-    this.restores = restores;
-    this.branding = branding;
-    this.messages = messages;
     this.orders = orders;
-    this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
-    this.unticketed = new UnticketedEmails(methods, orderEventDetails, settings);
     this.people = people;
     this.texts = texts;
     this.settings = settings;
     this.ofLostOrders = ofLostOrders;
+    this.branding = branding;
+    this.messages = messages;
+    this.contacts = contacts;
+    this.guard = guard;
+    this.restores = restores;
+    this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
+    this.unticketed = new UnticketedEmails(methods, orderEventDetails, settings);
   }
 
   /** Whether an email must wait, because its network or event has caused too many. */

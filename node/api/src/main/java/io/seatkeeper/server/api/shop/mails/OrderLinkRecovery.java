@@ -60,12 +60,12 @@ public final class OrderLinkRecovery {
       MailOutbox mail,
       ContactMails contacts,
       TimeSource time) {
-    this.contacts = contacts;
-    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.people = people;
     this.mail = mail;
+    this.contacts = contacts;
+    this.time = time;
   }
 
   /** An order with a link that its buyer may need. */

@@ -68,11 +68,11 @@ public final class OrderNotificationTask implements AutoCloseable {
       NotificationService service,
       EventReminders reminders,
       OutboxSender outboxSender) {
-    this.time = time;
     this.shards = shards;
+    this.people = people;
+    this.time = time;
     this.orders = orders;
     this.search = search;
-    this.people = people;
     this.service = service;
     this.reminders = reminders;
     this.outboxSender = outboxSender;

@@ -83,12 +83,12 @@ public final class OutboxSender implements AutoCloseable {
       Duration handover,
       BackgroundBudget.Share budget,
       TimeSource time) {
-    this.abandoned = abandoned;
-    this.time = time;
     this.mailOutbox = mailOutbox;
+    this.abandoned = abandoned;
     this.transport = transport;
     this.handover = handover;
     this.budget = budget;
+    this.time = time;
     this.backoff = new MailBackoff(time);
     this.listing = new OutboxListing(backoff, budget, time);
     this.results = new MailResults(mailOutbox, this::recorded);

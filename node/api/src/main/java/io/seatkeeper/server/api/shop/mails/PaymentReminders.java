@@ -38,11 +38,11 @@ final class PaymentReminders {
       TimeSource time,
       UnpaidOrderSearch unpaidSearch,
       NotificationService service) {
-    this.unpaidSearch = unpaidSearch;
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
     this.time = time;
+    this.unpaidSearch = unpaidSearch;
     this.service = service;
   }
 

@@ -54,10 +54,10 @@ final class MessageDeliveryTask {
     this.personalData = personalData;
     this.events = events;
     this.time = time;
-    this.contacts = contacts;
-    this.cancellations = cancellations;
     this.store = store;
     this.service = service;
+    this.contacts = contacts;
+    this.cancellations = cancellations;
     this.pausedUntilNanos = time.nanos();
   }
 

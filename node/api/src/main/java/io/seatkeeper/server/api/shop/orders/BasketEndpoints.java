@@ -54,10 +54,10 @@ final class BasketEndpoints {
       BasketService baskets,
       BasketOperations operations,
       OrderOpener opener) {
-    this.operations = operations;
     this.shards = shards;
     this.events = events;
     this.baskets = baskets;
+    this.operations = operations;
     this.opener = opener;
   }
 

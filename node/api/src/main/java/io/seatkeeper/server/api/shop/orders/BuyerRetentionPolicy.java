@@ -35,9 +35,9 @@ public final class BuyerRetentionPolicy {
   private final EventDetailsStore shows;
 
   public BuyerRetentionPolicy(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
-    this.time = time;
     this.people = people;
     this.shows = shows;
+    this.time = time;
   }
 
   public KeepingRule rule(String workspace) {

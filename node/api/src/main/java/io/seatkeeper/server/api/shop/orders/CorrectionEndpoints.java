@@ -42,8 +42,8 @@ public final class CorrectionEndpoints {
 
   CorrectionEndpoints(
       OrderService orderService, OrderOperations operations, BuyerRetentionPolicy buyers) {
-    this.operations = operations;
     this.orderService = orderService;
+    this.operations = operations;
     this.buyers = buyers;
   }
 

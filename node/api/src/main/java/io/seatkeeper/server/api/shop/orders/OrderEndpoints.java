@@ -45,9 +45,9 @@ public final class OrderEndpoints {
       OrderOpener opener,
       OrderOperations operations,
       PaymentQueueStatus paymentQueueStatus) {
-    this.operations = operations;
     this.orderService = orderService;
     this.opener = opener;
+    this.operations = operations;
     this.paymentQueueStatus = paymentQueueStatus;
   }
 

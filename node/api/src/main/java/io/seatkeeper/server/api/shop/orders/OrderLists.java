@@ -68,9 +68,9 @@ public final class OrderLists {
       EventArchive archive,
       EventDetailsStore shows) {
     this.orderService = orderService;
-    this.archive = archive;
     this.shards = shards;
     this.people = people;
+    this.archive = archive;
     this.shows = shows;
   }
 

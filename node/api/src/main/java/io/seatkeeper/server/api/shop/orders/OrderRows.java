@@ -28,9 +28,9 @@ final class OrderRows {
   private final boolean codesShown = Secret.PRICE_CODE.isShown();
 
   OrderRows(OrderMapper mapper, Function<OrderView, @Nullable Buyer> buyers, TableExport table) {
+    this.mapper = mapper;
     this.buyers = buyers;
 
-    this.mapper = mapper;
     this.table =
         table.head(
             "order",

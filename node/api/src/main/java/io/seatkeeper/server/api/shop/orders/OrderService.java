@@ -65,11 +65,11 @@ public final class OrderService implements PaymentOrderAccess {
       EventArchive archive,
       CommandDispatcher dispatcher,
       Restores restores) {
-    this.restores = restores;
     this.shards = shards;
     this.events = events;
     this.archive = archive;
     this.dispatcher = dispatcher;
+    this.restores = restores;
   }
 
   /**

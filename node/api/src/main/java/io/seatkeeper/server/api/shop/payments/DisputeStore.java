@@ -84,10 +84,10 @@ public final class DisputeStore implements DisputeDesk {
       EventArchive archive,
       DocumentStores stores,
       TimeSource time) {
-    this.time = time;
-    this.catalogue = shards.catalogue();
     this.events = events;
     this.archive = archive;
+    this.time = time;
+    this.catalogue = shards.catalogue();
     this.documents = stores.of(KIND);
   }
 

@@ -36,9 +36,9 @@ public final class EventCancellationEndpoints {
 
   public EventCancellationEndpoints(
       EventDirectory events, EventCancellationStore store, TimeSource time) {
-    this.time = time;
     this.events = events;
     this.store = store;
+    this.time = time;
   }
 
   public List<Route> routes() {

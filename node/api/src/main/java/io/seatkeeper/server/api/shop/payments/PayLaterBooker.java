@@ -36,10 +36,10 @@ final class PayLaterBooker {
       PaymentMethods methods,
       PaymentProcessor payments,
       ResalePolicy resale) {
-    this.resale = resale;
     this.operations = operations;
     this.methods = methods;
     this.payments = payments;
+    this.resale = resale;
   }
 
   /**

@@ -68,11 +68,11 @@ public final class PaymentEndpoints {
       PaymentMethods methods,
       CheckoutGuard checkout,
       ResalePolicy resale) {
-    this.checkout = checkout;
     this.orderService = orderService;
     this.payments = payments;
     this.providers = providers;
     this.methods = methods;
+    this.checkout = checkout;
     this.later = new PayLaterBooker(operations, methods, payments, resale);
     this.status = new PaymentQueueStatus(payments);
   }

@@ -50,11 +50,11 @@ public final class PaymentMethodEndpoints {
       SellerEndpoints sellers,
       Predicate<EventMetadata> asksMail,
       TimeSource time) {
-    this.time = time;
-    this.asksMail = asksMail;
-    this.sellers = sellers;
     this.orderService = orderService;
     this.methods = methods;
+    this.sellers = sellers;
+    this.asksMail = asksMail;
+    this.time = time;
   }
 
   public List<Route> routes() {

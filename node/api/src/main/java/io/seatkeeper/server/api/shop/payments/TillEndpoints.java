@@ -51,8 +51,8 @@ public final class TillEndpoints {
   private final TillStore tills;
 
   public TillEndpoints(OrderService orderService, OrderOperations operations, TillStore tills) {
-    this.operations = operations;
     this.orderService = orderService;
+    this.operations = operations;
     this.tills = tills;
   }
 

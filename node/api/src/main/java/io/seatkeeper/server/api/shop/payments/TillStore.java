@@ -73,8 +73,8 @@ public final class TillStore {
   private final TillIndex index;
 
   TillStore(ShardRouter shards, OrderIndex orderIndex, DocumentStores stores, TimeSource time) {
-    this.time = time;
     this.shards = shards;
+    this.time = time;
     this.tills = stores.of(TILLS);
     this.collected = stores.of(COLLECTED);
     this.totals = new TillTotals(orderIndex, collected);

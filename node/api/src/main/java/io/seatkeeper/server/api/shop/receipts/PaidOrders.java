@@ -57,9 +57,9 @@ public final class PaidOrders {
       EventAuditLog auditLog,
       Restores restores,
       ReceiptService service) {
-    this.archive = archive;
     this.shards = shards;
     this.events = events;
+    this.archive = archive;
     this.service = service;
     this.periods = new SalesPeriods(shards, orderIndex);
     this.free = new PaidOrderHistory(auditLog, restores, OrderState.CONFIRMED, OrderState.CAPTURED);

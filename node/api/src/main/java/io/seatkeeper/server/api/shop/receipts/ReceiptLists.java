@@ -40,9 +40,9 @@ public final class ReceiptLists {
    * @param paidBy names an order's payment method as the settlement does
    */
   public ReceiptLists(PaidOrders paid, ReceiptService service, Function<OrderView, String> paidBy) {
-    this.paidBy = paidBy;
     this.paid = paid;
     this.service = service;
+    this.paidBy = paidBy;
   }
 
   public List<Route> routes() {

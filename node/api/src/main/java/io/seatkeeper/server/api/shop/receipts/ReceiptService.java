@@ -49,12 +49,12 @@ public final class ReceiptService {
       DocumentStores stores,
       ReceiptWordingArchive receiptWordingArchive,
       TaxStore taxes) {
+    this.people = people;
     this.archive = archive;
-    this.history = new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED);
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
+    this.history = new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED);
     this.rates = new TaxRateIndex(orderIndex, taxes.documents());
-    this.people = people;
     this.recipients = new ReceiptRecipientStore(people);
     this.numbers = new ReceiptNumbers(archive, stores);
   }

@@ -41,8 +41,8 @@ public final class TaxStore {
   private final DocumentStore<TaxHistory> folder;
 
   public TaxStore(DocumentStore<TaxHistory> folder, TimeSource time) {
-    this.time = time;
     this.folder = folder;
+    this.time = time;
   }
 
   DocumentStore<TaxHistory> documents() {

@@ -71,8 +71,8 @@ final class ResaleTask {
     this.contacts = contacts;
     this.returns = returns;
     this.recipients = recipients;
-    this.retention = retention;
     this.offers = offers;
+    this.retention = retention;
   }
 
   /** The state of an event at the start of a round. */

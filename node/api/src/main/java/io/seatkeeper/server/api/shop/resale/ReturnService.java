@@ -62,13 +62,13 @@ final class ReturnService {
       ResalePolicy resalePolicy,
       TicketHolders holders,
       DisputeStore disputes) {
+    this.catalogue = catalogue;
+    this.orders = orders;
+    this.operations = operations;
     this.places = places;
     this.scans = scans;
     this.resalePolicy = resalePolicy;
     this.holders = holders;
-    this.orders = orders;
-    this.operations = operations;
-    this.catalogue = catalogue;
     this.disputes = disputes;
   }
 

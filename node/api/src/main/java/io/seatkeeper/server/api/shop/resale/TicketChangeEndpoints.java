@@ -55,13 +55,13 @@ final class TicketChangeEndpoints {
       ReturnService returns,
       TransferService transfers,
       MailGuard guard) {
+    this.orders = orders;
     this.places = places;
     this.ticketAccess = ticketAccess;
     this.holders = holders;
-    this.orders = orders;
-    this.guard = guard;
     this.returns = returns;
     this.transfers = transfers;
+    this.guard = guard;
   }
 
   List<Route> routes() {

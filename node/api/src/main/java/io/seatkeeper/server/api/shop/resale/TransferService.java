@@ -98,17 +98,17 @@ final class TransferService {
       DisputeStore disputes,
       NotificationService mails,
       OrderEventDetails details) {
+    this.personalData = personalData;
+    this.time = time;
+    this.orders = orders;
+    this.operations = operations;
+    this.retention = retention;
     this.places = places;
     this.scans = scans;
     this.tickets = tickets;
     this.resalePolicy = resalePolicy;
     this.ticketAccess = ticketAccess;
     this.holders = holders;
-    this.orders = orders;
-    this.operations = operations;
-    this.retention = retention;
-    this.personalData = personalData;
-    this.time = time;
     this.disputes = disputes;
     this.mails = mails;
     this.details = details;

@@ -67,13 +67,13 @@ final class WaitingListEndpoints {
       NotificationService mails,
       MailGuard guard,
       CheckoutGuard limits) {
-    this.limits = limits;
-    this.guard = guard;
     this.events = events;
     this.service = service;
     this.contacts = contacts;
     this.policy = policy;
     this.mails = mails;
+    this.guard = guard;
+    this.limits = limits;
   }
 
   List<Route> routes() {

@@ -109,8 +109,6 @@ final class WaitingListService {
       WaitingContacts contacts,
       PaymentMethods methods,
       PromoCodeStore codes) {
-    this.orders = orders;
-    this.retention = retention;
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
@@ -118,11 +116,13 @@ final class WaitingListService {
     this.dispatcher = dispatcher;
     this.leases = leases;
     this.time = time;
-    this.methods = methods;
-    this.codes = codes;
+    this.orders = orders;
+    this.retention = retention;
     this.policy = policy;
     this.details = details;
     this.contacts = contacts;
+    this.methods = methods;
+    this.codes = codes;
   }
 
   /** Reads the event's current state. */

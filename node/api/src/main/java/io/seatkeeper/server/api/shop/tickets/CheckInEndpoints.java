@@ -78,12 +78,12 @@ public final class CheckInEndpoints {
       ScanStore store,
       CheckInListCache lists,
       TimeSource time) {
-    this.time = time;
+    this.keys = keys;
     this.events = events;
     this.shows = shows;
     this.store = store;
-    this.keys = keys;
     this.cache = lists;
+    this.time = time;
   }
 
   public List<Route> routes() {

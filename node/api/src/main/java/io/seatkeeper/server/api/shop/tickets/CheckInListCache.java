@@ -36,12 +36,12 @@ final class CheckInListCache {
       TicketHolders holders,
       ImportedBarcodeStore barcodes,
       TimeSource time) {
-    this.barcodes = barcodes;
-    this.time = time;
     this.events = events;
     this.names = names;
     this.places = places;
     this.holders = holders;
+    this.barcodes = barcodes;
+    this.time = time;
   }
 
   /**

@@ -23,9 +23,9 @@ public final class CheckInNames {
   private final EventDetailsStore shows;
 
   public CheckInNames(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
-    this.time = time;
     this.people = people;
     this.shows = shows;
+    this.time = time;
   }
 
   /** Returns no names outside the days of the event, or if it has no date. */

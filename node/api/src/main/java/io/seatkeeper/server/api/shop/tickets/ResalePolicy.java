@@ -52,10 +52,10 @@ public final class ResalePolicy {
       TimeSource time,
       EventDetailsStore eventDetails,
       EventCancellationStore cancellations) {
+    this.time = time;
     this.eventDetails = eventDetails;
     this.cancellations = cancellations;
     this.store = stores.of(KIND);
-    this.time = time;
   }
 
   /** The settings as the organiser entered them. */

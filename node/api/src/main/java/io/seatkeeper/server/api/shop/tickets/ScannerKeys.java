@@ -92,11 +92,11 @@ public final class ScannerKeys {
   }
 
   public ScannerKeys(Shard catalogue, DocumentStores stores, Restores restores, TimeSource time) {
+    this.catalogue = catalogue;
     this.restores = restores;
+    this.time = time;
     this.issued =
         stores.of(RevokedSessions.KIND.withType(IssuedTokens.class, new IssuedTokens(List.of())));
-    this.time = time;
-    this.catalogue = catalogue;
     this.staff = stores.of(StaffGrants.KIND);
     this.series = stores.of(SERIES);
   }

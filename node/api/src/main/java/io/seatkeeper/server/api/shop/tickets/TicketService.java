@@ -78,15 +78,15 @@ public final class TicketService {
       TicketAccess access,
       PersonalDataStore people,
       TimeSource time) {
-    this.access = access;
-    this.people = people;
-    this.time = time;
     this.orders = orders;
     this.archive = archive;
     this.shows = shows;
     this.profiles = profiles;
-    this.booked = new DirectBookings(auditLog);
     this.holders = holders;
+    this.access = access;
+    this.people = people;
+    this.time = time;
+    this.booked = new DirectBookings(auditLog);
   }
 
   private enum State {
@@ -301,12 +301,12 @@ public final class TicketService {
     private final long now = time.millis();
 
     Maker(Booking booking, String origin, Holder holder, boolean paths) {
-      EventMetadata event = booking.event;
       this.booking = booking;
       this.origin = origin;
-      this.paths = paths;
-      this.signingKey = keyOf(event.shard(), event.workspace());
       this.holder = holder;
+      this.paths = paths;
+      EventMetadata event = booking.event;
+      this.signingKey = keyOf(event.shard(), event.workspace());
       this.bookedAt =
           booking.order == null ? booked.times(event, booking.reference, booking.places) : Map.of();
     }
