@@ -1,11 +1,8 @@
 package io.seatkeeper.server.payment.stripe;
 
 import com.stripe.exception.AuthenticationException;
-import com.stripe.exception.CardException;
-import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
-import com.stripe.model.StripeError;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -24,13 +21,7 @@ import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.ProviderChoice;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.payment.Standing;
-import io.seatkeeper.server.payment.Standing.Authorised;
-import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
-import io.seatkeeper.server.payment.Standing.Declined;
-import io.seatkeeper.server.payment.Standing.GivenUp;
 import io.seatkeeper.server.payment.Standing.Pending;
-import io.seatkeeper.server.payment.Standing.Returned;
-import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
@@ -53,18 +44,11 @@ public final class StripeProvider implements PaymentProvider {
   private static final Logger LOG = LoggerFactory.getLogger(StripeProvider.class);
 
   private static final long PATIENCE_MILLIS = 5_000;
-
-  /** A bank may take that long: nobody is to be asked for money when the places are gone. */
-  private static final long LEAST_MILLIS = 8_000;
-
   private static final long HURRY_MILLIS = 180_000;
   private static final String TOKEN = "ctoken_";
   private static final String PAYMENT = "pi_";
   private static final Set<String> DISPUTED = Set.of("charge_disputed", "refund_disputed_payment");
-  private static final String MISSING = "resource_missing";
   private static final String SECRET = "pi_[0-9A-Za-z]{1,100}_secret_[0-9A-Za-z]{1,100}";
-  private static final String UNPAID = "requires_payment_method";
-  private static final String UNEXPECTED = "payment_intent_unexpected_state";
 
   private final Mode mode;
   private final CardForm cardForm;
@@ -72,6 +56,7 @@ public final class StripeProvider implements PaymentProvider {
   private final AccountErrorCounter counter;
   private final StripeApiClient client;
   private final StripeRefunds refunds;
+  private final StripePaymentIntents intents;
   private final PaymentStatusCache known = new PaymentStatusCache();
   private final StaleAuthorisationSweep sweep;
   private final StripeEvents events;
@@ -79,12 +64,10 @@ public final class StripeProvider implements PaymentProvider {
   private final List<String> signing;
   private volatile Lookout lookout = Lookout.ALWAYS;
 
-  /** A provider with an account's keys. */
   public StripeProvider(StripeSettings settings, Scheduler scheduler) {
     this(settings, scheduler, new PaymentClock(scheduler.time(), 1));
   }
 
-  /** The same by another clock. */
   public StripeProvider(StripeSettings settings, Scheduler scheduler, PaymentClock clock) {
     this.time = scheduler.time();
     this.counter = new AccountErrorCounter(time);
@@ -94,6 +77,7 @@ public final class StripeProvider implements PaymentProvider {
         new StripeApiClient(
             settings.keys(), settings.api(), settings.callsPerSecond(), clock, counter);
     this.refunds = new StripeRefunds(client);
+    this.intents = new StripePaymentIntents(mode, counter, client, refunds, known);
     this.sweep =
         new StaleAuthorisationSweep(client, known, settings.sweepEvery(), () -> lookout, scheduler);
     this.events = new StripeEvents(mode == Mode.LIVE, client, known);
@@ -103,7 +87,8 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   /**
-   * How a node handles payments with an account; without one, only test workspaces have a provider.
+   * Returns a node's payment settings for an account. Without one, only test workspaces have a
+   * provider.
    */
   public static PaymentSettings settings(@Nullable StripeSettings settings, Scheduler scheduler) {
     if (settings == null) {
@@ -118,7 +103,7 @@ public final class StripeProvider implements PaymentProvider {
     return PaymentSettings.with(providers).answeredWithin(StripeApiClient.ANSWER);
   }
 
-  /** A provider with the keys that the owner has given. */
+  /** Creates a provider for keys that the owner entered at run time. */
   public static ProviderChoice.Chosen chosen(StripeSettings settings, Scheduler scheduler) {
     return new ProviderChoice.Chosen(
         new StripeProvider(settings, scheduler), StripeApiClient.ANSWER);
@@ -137,13 +122,12 @@ public final class StripeProvider implements PaymentProvider {
     return StripeAmount.fault(currency, amount);
   }
 
-  /** What a call of Stripe is about. */
   @FunctionalInterface
   private interface Asked<T> {
     T now() throws StripeException, InterruptedException;
   }
 
-  /** Whatever goes wrong leaves the payment unknown, and the next who asks has to ask Stripe. */
+  /** Runs a call. Any Stripe error invalidates the cached status. */
   private <T> T ask(Charge charge, Asked<T> asked) throws InterruptedException {
     if (charge.mode() != mode) {
       throw new IllegalArgumentException(
@@ -162,7 +146,9 @@ public final class StripeProvider implements PaymentProvider {
     }
   }
 
-  /** The same for what somebody waits for: with a wrong key it is not done, now or in a minute. */
+  /**
+   * Runs a call that a user waits for. A wrong key is a definite rejection, not an unknown outcome.
+   */
   private <T> T order(Charge charge, Asked<T> asked) throws InterruptedException {
     return ask(
         charge,
@@ -173,14 +159,6 @@ public final class StripeProvider implements PaymentProvider {
             throw NotDoneException.refused();
           }
         });
-  }
-
-  private PaymentIntent make(Charge charge) throws StripeException, InterruptedException {
-    try {
-      return client.make(charge);
-    } catch (InvalidRequestException _) {
-      throw NotDoneException.refused();
-    }
   }
 
   @Override
@@ -209,144 +187,31 @@ public final class StripeProvider implements PaymentProvider {
       known.doubt(charge.name(), begun);
       return new Pending();
     }
-    return order(
-        charge,
-        () -> {
-          PaymentIntent made = begun.isEmpty() ? make(charge) : client.read(begun);
-          known.doubt(charge.name(), made.getId());
-          boolean fresh = made.getStatus().equals(UNPAID) && made.getLastPaymentError() == null;
-          boolean mayEnd = charge.name().difference().isEmpty();
-          if (fresh && mayEnd && charge.remainingMillis() < LEAST_MILLIS) {
-            throw NotDoneException.tooLate();
-          }
-          if (fresh) {
-            return pay(charge, made.getId(), card);
-          }
-          Standing before = learn(charge, made);
-          return before instanceof Declined ? decline(charge, made.getId()) : before;
-        });
+    return order(charge, () -> intents.authorise(charge, begun, card));
   }
 
   /**
-   * How long a line a buyer joins: a call that is given up takes its turn all the same. Others come
-   * again in a second, and those whose order ends soon get in before them.
+   * The longest rate-limit backlog that a buyer joins: an abandoned call still uses its slot. Other
+   * buyers retry in a second, and orders that expire soon get in first.
    */
   private static long patienceMillis(Charge charge) {
     return charge.remainingMillis() < HURRY_MILLIS ? 2 * PATIENCE_MILLIS : PATIENCE_MILLIS;
   }
 
-  private Standing pay(Charge charge, String payment, Card card)
-      throws StripeException, InterruptedException {
-    try {
-      PaymentIntent confirmed = client.confirm(payment, card.number());
-      counter.knownToken();
-      return learn(charge, confirmed);
-    } catch (CardException e) {
-      counter.knownToken();
-      LOG.debug("{} was declined: {}", charge.name(), e.getCode());
-      return decline(charge, payment);
-    } catch (InvalidRequestException e) {
-      if (MISSING.equals(e.getCode())) {
-        counter.unknownToken(charge.name(), e);
-        throw NotDoneException.unknownToken();
-      }
-      PaymentIntent told = intentIn(e);
-      // Another node may have paid with the same token a moment ago.
-      PaymentIntent now = told == null ? client.read(payment) : told;
-      if (told != null || !now.getStatus().equals(UNPAID)) {
-        return learn(charge, now);
-      }
-      LOG.error(
-          "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every"
-              + " buyer",
-          e.getCode(),
-          e.getRequestId());
-      return decline(charge, payment);
-    }
-  }
-
-  /** A declined payment is ended: whoever has its secret could pay it hours later. */
-  private Standing decline(Charge charge, String payment)
-      throws StripeException, InterruptedException {
-    Standing after = end(charge, payment);
-    if (!(after instanceof GivenUp)) {
-      return after;
-    }
-    Standing declined = new Declined();
-    known.learn(charge.name(), payment, declined);
-    return declined;
-  }
-
-  private Standing end(Charge charge, String payment) throws StripeException, InterruptedException {
-    try {
-      return learn(charge, client.cancel(payment));
-    } catch (InvalidRequestException e) {
-      return learn(charge, intentOf(e, payment));
-    }
-  }
-
-  /** Stripe refuses a step that is late, and says with it how the payment stands. */
-  private PaymentIntent intentOf(InvalidRequestException late, String payment)
-      throws StripeException, InterruptedException {
-    PaymentIntent now = intentIn(late);
-    if (now == null && !UNEXPECTED.equals(late.getCode())) {
-      throw late;
-    }
-    return now == null ? client.read(payment) : now;
-  }
-
-  private static @Nullable PaymentIntent intentIn(InvalidRequestException late) {
-    StripeError error = late.getStripeError();
-    return error == null || !UNEXPECTED.equals(error.getCode()) ? null : error.getPaymentIntent();
-  }
-
-  private Standing learn(Charge charge, PaymentIntent intent) {
-    if (intent.getLivemode() != (mode == Mode.LIVE)) {
-      throw new IllegalStateException("the mode of Stripe's response does not match the keys");
-    }
-    Standing standing = standing(charge, intent);
-    known.learn(charge.name(), intent.getId(), standing);
-    return standing;
-  }
-
-  private static Standing standing(Charge charge, PaymentIntent intent) {
-    String payment = intent.getId();
-    return switch (intent.getStatus()) {
-      case "requires_capture" -> new Authorised(payment);
-      case "succeeded" -> new Taken(payment);
-      case "canceled" -> new GivenUp(payment);
-      case "requires_action" -> new AwaitsBuyer(intent.getClientSecret());
-      case UNPAID ->
-          intent.getLastPaymentError() == null
-              ? new Pending()
-              : payment.equals(charge.payment()) ? new GivenUp(payment) : new Declined();
-      // Also words that Stripe may have one day.
-      default -> new Pending();
-    };
-  }
-
   @Override
   public Standing capture(Charge charge) throws InterruptedException {
-    return ask(
-        charge,
-        () -> {
-          try {
-            return learn(charge, client.capture(charge.payment()));
-          } catch (InvalidRequestException e) {
-            return learn(charge, intentOf(e, charge.payment()));
-          } catch (CardException e) {
-            return learn(charge, client.read(charge.payment()));
-          }
-        });
+    return ask(charge, () -> intents.capture(charge));
   }
 
   @Override
   public Standing giveUp(Charge charge) throws InterruptedException {
     String payment = paymentOf(charge);
-    return payment.isEmpty() ? new Unknown() : ask(charge, () -> end(charge, payment));
+    return payment.isEmpty() ? new Unknown() : ask(charge, () -> intents.end(charge, payment));
   }
 
-  /** The order's own payment by us: it may have another, which the shop took. */
+  /**
+   * Returns Stripe's ID of the order's payment; empty if there is none, or the shop collected it.
+   */
   private String paymentOf(Charge charge) {
     Known its = known.of(charge.name());
     if (its != null && !its.payment().isEmpty()) {
@@ -364,29 +229,13 @@ public final class StripeProvider implements PaymentProvider {
     String payment = paymentOf(charge);
     return payment.isEmpty()
         ? new Unknown()
-        : ask(charge, () -> learn(charge, client.read(payment)));
+        : ask(charge, () -> intents.learn(charge, client.read(payment)));
   }
 
   @Override
   public Standing refund(Charge charge) throws InterruptedException {
     String payment = paymentOf(charge);
-    return payment.isEmpty() ? new Unknown() : order(charge, () -> returned(charge, payment));
-  }
-
-  private Standing returned(Charge charge, String payment)
-      throws StripeException, InterruptedException {
-    PaymentIntent intent = client.read(payment);
-    Standing standing = learn(charge, intent);
-    if (!(standing instanceof Taken)) {
-      return standing;
-    }
-    String refund = refunds.whole(charge, intent);
-    if (refund == null) {
-      return standing;
-    }
-    Standing returned = new Returned(payment, refund);
-    known.learn(charge.name(), payment, returned);
-    return returned;
+    return payment.isEmpty() ? new Unknown() : order(charge, () -> intents.returned(charge, payment));
   }
 
   @Override
@@ -409,7 +258,7 @@ public final class StripeProvider implements PaymentProvider {
     return known.of(charge.name()) != null;
   }
 
-  /** The name of a payment is a part of its secret. */
+  /** A payment's client secret begins with its ID. */
   @Override
   public void hearOfApproval(Charge charge, String approval) throws InterruptedException {
     if (isBegun(charge) || !approval.matches(SECRET)) {
@@ -419,7 +268,7 @@ public final class StripeProvider implements PaymentProvider {
       PaymentIntent shown = client.read(approval.substring(0, approval.indexOf("_secret_")));
       Map<String, String> names = shown.getMetadata();
       if (names != null && charge.idempotencyId().equals(names.get(StripeApiClient.PAYMENT))) {
-        learn(charge, shown);
+        intents.learn(charge, shown);
       }
     } catch (StripeException e) {
       LOG.debug(

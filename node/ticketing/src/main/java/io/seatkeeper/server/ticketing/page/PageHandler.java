@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import static io.seatkeeper.server.ticketing.page.files.PageResponses.ORDER_PATH;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Command.Mode;
@@ -8,11 +9,11 @@ import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
+import io.seatkeeper.server.ticketing.page.files.PageResponses;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -42,17 +43,15 @@ import org.jspecify.annotations.Nullable;
 public final class PageHandler implements Handler<HttpServerRequest> {
   private static final String EVENT_PATH = "/e/";
 
-  /** Where other sites load the map: what docs/MAP.md says holds below it in every release. */
+  /** The path from which other sites load the map. Its documented API holds in every release. */
   private static final String MAP_PATH = "/map/1/";
 
   private static final String LIVE_KEY = "pk_live_";
   private static final String SHOP = "shop=";
-  private static final String ORDER_PATH = "/o/";
 
-  /** No ticket is called so. */
+  /** Never the name of a ticket. */
   private static final String RECEIPT = "receipt";
 
-  private static final String TICKET_WORKER = "/page/ticket-worker.js";
   private static final String BOX_OFFICE = "/admin";
   private static final Set<String> BOX_OFFICE_PATHS = Set.of(BOX_OFFICE, "/admin/cluster");
   private static final String CARD_TEST = "/admin/cards";
@@ -94,15 +93,12 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private final LostOrderPage lost;
 
   /**
-   * A page that uses these keys.
+   * Creates the handler.
    *
-   * @param rooms whether an event's buyers come in through a waiting room; must not block
-   * @param shows what is told of shows
-   * @param texts what the pages say
-   * @param policy how the page takes cards
-   * @param mails whether buyers get mail
-   * @param origins whose pages may embed the map: modules load across origins only where they are
-   *     allowed to. To those that are listed a line may lead.
+   * @param origins the origins that may embed the map and load its modules; a queue may redirect to
+   *     those that are listed
+   * @param rooms whether an event has a waiting room; must not block
+   * @param mails whether email is enabled
    */
   public PageHandler(
       AllowedOrigins origins,
@@ -124,9 +120,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /**
-   * Answers with what is in a developer's folder from now on, read anew each time.
+   * Serves files from a developer's folder from now on, reread for each request.
    *
-   * @param sources as {@code web/pages/src/main/resources/page}
+   * @param sources such as {@code web/pages/src/main/resources/page}
    */
   public void follow(Path sources) {
     edited.follow(sources);
@@ -139,13 +135,13 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     response.putHeader("referrer-policy", "no-referrer");
     if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
       response.putHeader(HttpHeaders.ALLOW, "GET, HEAD");
-      text(request, 405, ONLY_READ);
+      PageResponses.sendText(request, 405, ONLY_READ);
       return;
     }
     String path = String.valueOf(request.path());
     PageFile file = file(path);
     if (file != null) {
-      send(request, file);
+      PageResponses.sendFile(request, file, origins);
     } else {
       sendDocument(request, path);
     }
@@ -174,7 +170,6 @@ public final class PageHandler implements Handler<HttpServerRequest> {
               send(
                   request,
                   lost.document(),
-                  VisitorLanguage.of(request),
                   Map.of(),
                   Map.of("legal", legal),
                   null));
@@ -183,7 +178,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     } else if (path.equals(CARD_TEST)) {
       // Only here may the provider's script run in the box office.
       CardForm cards = policy.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);
-      send(request, boxOfficeDocument, VisitorLanguage.of(request), Map.of(), Map.of(), cards);
+      send(request, boxOfficeDocument, Map.of(), Map.of(), cards);
     } else if (path.equals(DOOR)) {
       send(request, doorDocument, Map.of());
     } else if (!event.isEmpty()) {
@@ -202,19 +197,19 @@ public final class PageHandler implements Handler<HttpServerRequest> {
           ticketDocument,
           Map.of("event", ticket.get(0), "order", ticket.get(1), "ticket", ticket.get(2)));
     } else {
-      text(request, 404, NOT_FOUND);
+      PageResponses.sendText(request, 404, NOT_FOUND);
     }
   }
 
-  /** Without a key a page sells nothing, and shows all the rest: also while that cannot be read. */
+  /** If the key is missing or cannot be read, a page sells nothing but shows everything else. */
   private Future<String> keyOf(String event) {
     return Future.fromCompletionStage(lookup.publicKey(event), Vertx.currentContext());
   }
 
   /**
-   * Where the page sells, whoever opens it stands in line first.
+   * Sends the event's page, or its queue if the page sells and has a waiting room.
    *
-   * @param key null while it cannot be read
+   * @param key null if it cannot be read
    */
   private void sendEvent(HttpServerRequest request, String event, @Nullable String key) {
     String shop = shop(request.query());
@@ -231,8 +226,8 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /**
-   * For a page that a crowd opens at once: caches may keep it for all who read the same language
-   * and have not chosen another one.
+   * Lets caches share a page that a crowd opens at once, among visitors who have the same browser
+   * language and have not chosen another.
    */
   private static void letCachesKeep(HttpServerRequest request) {
     if (!VisitorLanguage.isChosen(request)) {
@@ -253,20 +248,18 @@ public final class PageHandler implements Handler<HttpServerRequest> {
             send(
                 request,
                 lineDocument,
-                VisitorLanguage.of(request),
                 Map.of("event", event, "key", key, "shop", shop),
                 Map.of("cards", attributes(cards), "mails", lost.attribute(), "legal", legal),
                 cards));
   }
 
-  /** The page where places are chosen, and paid for where there is a key. */
+  /** Sends the seat selection page, which also takes payment if there is a key. */
   private void sendSeats(
       HttpServerRequest request, String event, String key, @Nullable PublicEventListing show) {
     CardForm cards = cards(key);
     send(
         request,
         eventDocument,
-        VisitorLanguage.of(request),
         Map.of("event", event, "key", key),
         Map.of(
             "head",
@@ -278,13 +271,12 @@ public final class PageHandler implements Handler<HttpServerRequest> {
         cards);
   }
 
-  /** An order's page, where a difference is paid: the buyer was moved to dearer places. */
+  /** Sends an order's page, with a card form to pay the difference after a change of seats. */
   private void sendOrder(HttpServerRequest request, String event, String order, String key) {
     CardForm cards = cards(key);
     send(
         request,
         orderDocument,
-        VisitorLanguage.of(request),
         Map.of("event", event, "order", order, "key", key),
         Map.of("cards", attributes(cards), "mails", lost.attribute()),
         cards);
@@ -301,9 +293,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
             .formatted(PageDocument.escape(cards.key()), PageDocument.escape(cards.script()));
   }
 
-  /**
-   * Before a shop's own page people stand in line, whoever sells there; without a line they go on.
-   */
+  /** Sends the queue in front of a shop's own page, or redirects there if the event has none. */
   private void sendToShop(HttpServerRequest request, String event, ShopPageUrl shop) {
     String key = shops.lineKey(event);
     if (!shop.isAllowed(origins, request)) {
@@ -316,11 +306,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     } else {
       String pass = shops.freePass(event);
       request.response().putHeader(HttpHeaders.LOCATION, shop.with(pass));
-      text(request, 302, SEE_SHOP);
+      PageResponses.sendText(request, 302, SEE_SHOP);
     }
   }
 
-  /** What a link says about the shop; null for nothing, and empty where nobody can read it. */
+  /** Returns null if the parameter is absent, and an empty string if it is malformed. */
   private static @Nullable String shop(@Nullable String query) {
     if (query != null) {
       for (String field : query.split("&", -1)) {
@@ -332,7 +322,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     return null;
   }
 
-  /** The decoded segments of a path below a folder; none when they are not so many. */
+  /** The decoded segments of a path below a prefix; empty unless there are exactly so many. */
   private static List<String> names(String path, String folder, int count) {
     if (!path.startsWith(folder) || path.length() > folder.length() + LONGEST_NAME) {
       return List.of();
@@ -357,84 +347,16 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   private void send(HttpServerRequest request, PageDocument document, Map<String, String> names) {
-    send(request, document, VisitorLanguage.of(request), names, Map.of(), null);
+    send(request, document, names, Map.of(), null);
   }
 
   private void send(
       HttpServerRequest request,
       PageDocument document,
-      String language,
       Map<String, String> names,
       Map<String, String> markup,
       @Nullable CardForm cards) {
-    HttpServerResponse response = request.response();
-    response.putHeader("content-security-policy", document.policy(cards));
-    if (!response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
-      response.putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
-    }
-    byte[] html = document.html(texts, language, names, markup);
-    end(
-        request,
-        "text/html; charset=utf-8",
-        Buffer.buffer(compresses(request) ? PageFile.compress(html) : html));
-  }
-
-  private void send(HttpServerRequest request, PageFile file) {
-    HttpServerResponse response = request.response();
-    origins.permit(request.getHeader(HttpHeaders.ORIGIN), response.headers());
-    // The map runs on pages of other origins, which may have shut others out.
-    response.putHeader("cross-origin-resource-policy", "cross-origin");
-    boolean compressed = compresses(request);
-    response
-        .putHeader(HttpHeaders.ETAG, file.etag())
-        .putHeader(
-            HttpHeaders.CACHE_CONTROL,
-            file.isExact(request.query())
-                ? "public, max-age=31536000, immutable"
-                : CacheHeaders.MOMENT);
-    if (file.etag().equals(request.getHeader(HttpHeaders.IF_NONE_MATCH))) {
-      response.headers().remove(HttpHeaders.CONTENT_ENCODING);
-      response.setStatusCode(304).end();
-      return;
-    }
-    if (request.path().equals(TICKET_WORKER)) {
-      response.putHeader("service-worker-allowed", ORDER_PATH);
-    }
-    end(request, file.contentType(), compressed ? file.gzip().bytes() : file.plain());
-  }
-
-  /** Whether the answer is to be compressed; it says so itself then. */
-  private static boolean compresses(HttpServerRequest request) {
-    // In one line: some caches read only the last of several.
-    String others = request.response().headers().get(HttpHeaders.VARY);
-    request
-        .response()
-        .putHeader(HttpHeaders.VARY, (others == null ? "" : others + ", ") + "accept-encoding");
-    String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
-    boolean compressed = accepted != null && accepted.contains("gzip");
-    if (compressed) {
-      request.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
-    }
-    return compressed;
-  }
-
-  private static void text(HttpServerRequest request, int status, byte[] text) {
-    request
-        .response()
-        .setStatusCode(status)
-        .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
-    end(request, "text/plain; charset=utf-8", Buffer.buffer(text));
-  }
-
-  static void end(HttpServerRequest request, String contentType, Buffer body) {
-    HttpServerResponse response = request.response();
-    response
-        .putHeader(HttpHeaders.CONTENT_TYPE, contentType)
-        .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
-    if (request.method().equals(HttpMethod.HEAD)) {
-      response.end();
-    } else {
-      response.end(body);
-    }
+    byte[] html = document.html(texts, VisitorLanguage.of(request), names, markup);
+    PageResponses.sendHtml(request, document.policy(cards), html);
   }
 }

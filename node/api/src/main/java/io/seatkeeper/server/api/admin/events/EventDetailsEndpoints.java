@@ -69,18 +69,18 @@ public final class EventDetailsEndpoints {
       EventCopier copier,
       ResalePolicy resale,
       TimeSource time) {
-    this.checkoutSettings = checkoutSettings;
-    this.onlineSale = onlineSale;
-    this.resale = resale;
-    this.sellers = sellers;
-    this.time = time;
     this.events = events;
     this.book = book;
     this.calledOff = calledOff;
     this.pictures = pictures;
     this.profiles = profiles;
     this.board = board;
+    this.checkoutSettings = checkoutSettings;
+    this.onlineSale = onlineSale;
+    this.sellers = sellers;
     this.copier = copier;
+    this.resale = resale;
+    this.time = time;
   }
 
   public List<Route> routes() {
@@ -158,7 +158,7 @@ public final class EventDetailsEndpoints {
             resale.of(metadata).mode() == WaitingListCommand.Mode.CLOSED ? null : Boolean.TRUE));
   }
 
-  /** The organiser's word to buyers where the show was called off; null where it takes place. */
+  /** The organiser's message to buyers; null unless the event is cancelled. */
   private @Nullable String note(EventMetadata metadata) {
     CalledOff said = calledOff.of(metadata.workspace(), metadata.key());
     return said == null ? null : said.note();

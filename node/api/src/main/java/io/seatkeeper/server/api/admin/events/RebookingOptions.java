@@ -52,14 +52,13 @@ public final class RebookingOptions {
       EventDetailsStore shows,
       EventCancellationStore calledOff,
       TimeSource time) {
-    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.shows = shows;
     this.calledOff = calledOff;
+    this.time = time;
   }
 
-  /** What a shard knows of such an event. */
   private record Seen(
       String key, String name, String group, boolean here, boolean stopped, String currency) {
     static Seen of(EventView event, boolean here) {

@@ -51,12 +51,12 @@ final class SeatsioCharts {
       ChartEndpoints chartEndpoints,
       DraftDrawingStore drawings,
       ChartDetailsStore chartDetails) {
+    this.events = events;
+    this.configs = configs;
     this.chartEndpoints = chartEndpoints;
     this.drawings = drawings;
     this.chartDetails = chartDetails;
-    this.configs = configs;
     this.catalogue = shards.catalogue();
-    this.events = events;
     this.eventChartUpdater = new EventChartUpdater(shards, dispatcher, setups);
   }
 
@@ -198,7 +198,7 @@ final class SeatsioCharts {
             JsonObject.of("list", SeatsioEvents.categories(venue.categories()))));
   }
 
-  /** There, events show what is published. */
+  /** In Seats.io, events follow the published version of their chart. */
   private ApiResponse publish(Exchange exchange) throws InterruptedException, ExecutionException {
     ChartView chart = find(exchange);
     if (!chartEndpoints.publish(exchange, chart.chart(), drawings)) {

@@ -64,13 +64,13 @@ public final class BuyerRetentionTask {
       BuyerRetentionPolicy policy,
       CheckoutGuard limits,
       TimeSource time) {
-    this.limits = limits;
-    this.time = time;
     this.shards = shards;
     this.orders = orders;
     this.people = people;
-    this.recipients = new ReceiptRecipientStore(people);
     this.policy = policy;
+    this.limits = limits;
+    this.time = time;
+    this.recipients = new ReceiptRecipientStore(people);
   }
 
   public ScheduledTask start(Scheduler scheduler) {
@@ -171,8 +171,8 @@ public final class BuyerRetentionTask {
   }
 
   /**
-   * The end by the last of an order's events. One that has no date, or is long over, leaves the
-   * stored end.
+   * Returns the end of retention for the last of an order's events. An event that has no date, or
+   * is long over, leaves the stored end unchanged.
    */
   private long endOf(@Nullable Found order, long eventEnd, long stored) {
     long end =

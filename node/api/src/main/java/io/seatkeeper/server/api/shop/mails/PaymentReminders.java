@@ -38,11 +38,11 @@ final class PaymentReminders {
       TimeSource time,
       UnpaidOrderSearch unpaidSearch,
       NotificationService service) {
-    this.unpaidSearch = unpaidSearch;
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
     this.time = time;
+    this.unpaidSearch = unpaidSearch;
     this.service = service;
   }
 
@@ -69,7 +69,7 @@ final class PaymentReminders {
     }
   }
 
-  /** Whoever got the payment details within the last day needs none. */
+  /** A buyer who got the payment details within the last day needs none. */
   private static boolean needsReminder(Buyer buyer, long nowMillis) {
     BuyerMail details = buyer.mail(NotificationService.RESERVATION);
     BuyerMail reminder = buyer.mail(NotificationService.PAYMENT_REMINDER);

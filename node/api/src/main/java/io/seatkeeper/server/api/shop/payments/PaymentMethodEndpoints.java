@@ -42,7 +42,7 @@ public final class PaymentMethodEndpoints {
   private final Predicate<EventMetadata> asksMail;
 
   /**
-   * @param asksMail whether an event's page sells only to who says a mail address
+   * @param asksMail whether an event's page requires an email address
    */
   public PaymentMethodEndpoints(
       OrderService orderService,
@@ -50,11 +50,11 @@ public final class PaymentMethodEndpoints {
       SellerEndpoints sellers,
       Predicate<EventMetadata> asksMail,
       TimeSource time) {
-    this.time = time;
-    this.asksMail = asksMail;
-    this.sellers = sellers;
     this.orderService = orderService;
     this.methods = methods;
+    this.sellers = sellers;
+    this.asksMail = asksMail;
+    this.time = time;
   }
 
   public List<Route> routes() {
@@ -77,7 +77,7 @@ public final class PaymentMethodEndpoints {
     return routes;
   }
 
-  /** Only the shop reads all that it told. */
+  /** Only the secret key reveals the full settings. */
   private ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<Ways> kept) {
     Credential credential = exchange.credentialOrNull();
     boolean shop =

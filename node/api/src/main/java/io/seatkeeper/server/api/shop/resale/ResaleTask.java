@@ -71,8 +71,8 @@ final class ResaleTask {
     this.contacts = contacts;
     this.returns = returns;
     this.recipients = recipients;
-    this.retention = retention;
     this.offers = offers;
+    this.retention = retention;
   }
 
   /** The state of an event at the start of a round. */
@@ -186,7 +186,7 @@ final class ResaleTask {
     retainedUntil = ends;
   }
 
-  /** The batch size is even, so an email and its note are written together. */
+  /** The batch size is even, so that an email and its contact's update are written together. */
   static void change(PersonalDataStore people, Stream<PersonalDataChange> changes)
       throws InterruptedException {
     for (List<PersonalDataChange> batch : changes.gather(Gatherers.windowFixed(BATCH)).toList()) {

@@ -109,8 +109,6 @@ final class WaitingListService {
       WaitingContacts contacts,
       PaymentMethods methods,
       PromoCodeStore codes) {
-    this.orders = orders;
-    this.retention = retention;
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
@@ -118,11 +116,13 @@ final class WaitingListService {
     this.dispatcher = dispatcher;
     this.leases = leases;
     this.time = time;
-    this.methods = methods;
-    this.codes = codes;
+    this.orders = orders;
+    this.retention = retention;
     this.policy = policy;
     this.details = details;
     this.contacts = contacts;
+    this.methods = methods;
+    this.codes = codes;
   }
 
   /** Reads the event's current state. */
@@ -227,7 +227,7 @@ final class WaitingListService {
     return "waiting/" + event.key() + "/" + event.number();
   }
 
-  /** After the hash, the key is in no server's log. */
+  /** The key is in the URL fragment, so that no server logs it. */
   String link(EventMetadata event, long id) {
     return "/e/"
         + event.key()
@@ -304,7 +304,7 @@ final class WaitingListService {
     personalData.change(failures.erasure(event.workspace(), event.group(), WaitingContacts.id(id)));
   }
 
-  /** When an offer would expire if its time started now. */
+  /** Returns the expiry of an offer that starts now. */
   Instant deadline(EventMetadata event) {
     ResalePolicy.Current current = policy.of(event);
     return OfferDeadline.of(

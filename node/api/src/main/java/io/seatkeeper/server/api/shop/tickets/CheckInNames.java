@@ -23,14 +23,12 @@ public final class CheckInNames {
   private final EventDetailsStore shows;
 
   public CheckInNames(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
-    this.time = time;
     this.people = people;
     this.shows = shows;
+    this.time = time;
   }
 
-  /**
-   * The names for some orders of an event; none while its show is far, or nobody said when it is.
-   */
+  /** Returns no names outside the days of the event, or if it has no date. */
   Names of(EventMetadata metadata, Set<String> orders) {
     ShowTimeParser show =
         ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record());
