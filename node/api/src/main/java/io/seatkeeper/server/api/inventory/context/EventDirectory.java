@@ -77,7 +77,7 @@ public final class EventDirectory implements AutoCloseable {
   /** The event, or null when the scope has none; may block. */
   public @Nullable EventMetadata findOrNull(WorkspaceScope scope, String key) {
     EventMetadata found =
-        cache.getIfPresent(key) != null ? known(scope, key) : cache.tryLoad(key);
+        cache.tryLoad(key);
     return found != null && scope.includes(found.workspace()) ? found : null;
   }
 

@@ -128,12 +128,7 @@ public record EventMetadata(
   }
 
   private RuntimeException unknown(List<ObjectRef> refs) {
-    List<String> labels = new ArrayList<>();
-    for (ObjectRef ref : refs) {
-      if (labels.indexOf(ref.label()) < 0) {
-        labels.add(ref.label());
-      }
-    }
-    return Problems.objectsUnknown(labels).thrown();
+    List<String> unknown = refs.stream().map(ObjectRef::label).filter(label -> labels.indexOf(label) < 0).distinct().toList();
+    return Problems.objectsUnknown(unknown).thrown();
   }
 }
